@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-config-f39c7913
+  name: application-config-3ad44e92
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,14 +32,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -57,13 +59,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -77,6 +77,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -528,9 +529,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-e76d46ee
-      ConfigMap/application-agent-351a1211
-      ConfigMap/application-config-f39c7913
+      ConfigMap/application-agent-d5dffdbf
+      ConfigMap/application-agent-451856b9
+      ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
       Service/application-0
@@ -895,11 +896,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-f39c7913
+                  name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-e76d46ee
+                  name: application-agent-d5dffdbf
               - configMap:
-                  name: application-agent-351a1211
+                  name: application-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288

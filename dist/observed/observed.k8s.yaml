@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-57df761e
+  name: observed-config-0f8eeffa
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,14 +32,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -57,13 +59,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -77,6 +77,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -604,13 +605,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-e76d46ee
-      ConfigMap/observed-agent-351a1211
-      ConfigMap/observed-config-57df761e
+      ConfigMap/observed-agent-d5dffdbf
+      ConfigMap/observed-agent-451856b9
+      ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-9b967368
-      ConfigMap/observed-verify-1a1d8b14
-      Job.batch/observed-verify-f17cd7e7
+      ConfigMap/observed-verify-25b648c4
+      ConfigMap/observed-verify-0db0bd0f
+      Job.batch/observed-verify-415d752c
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1023,11 +1024,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-57df761e
+                  name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-e76d46ee
+                  name: observed-agent-d5dffdbf
               - configMap:
-                  name: observed-agent-351a1211
+                  name: observed-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288
@@ -1985,6 +1986,21 @@ spec:
           for: 15m
           labels:
             severity: warning
+        - alert: RedisSentinelOldDataKept
+          annotations:
+            description: "A restore, a follow, a forced promotion or a repair has left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='OldDataKept'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              Copies of replaced or damaged data use more than 5% of a volume. Each `restore`, `follow`, `cutover --discard`, forced promotion or repair
+              can leave such a copy. The agent never deletes one to free space, because it may be the only copy of some writes.
+
+              1. Run `cdkrs status observed`, which names the pod and the files.
+              2. If you may still need a copy, download it with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
+              3. Delete the copy with `kubectl exec POD -c redis -- rm -r /data/redis/NAME`.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} keeps copies of old data that use more than 5 % of its volume
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="OldDataKept"}) == 1
+          for: 30m
+          labels:
+            severity: warning
         - alert: RedisSentinelSettingChanged
           annotations:
             description: "A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='SettingChanged'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
@@ -2361,7 +2377,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max((1 - max by (pod) (redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\", type=~\"MemoryFull|ClientLimitReached|Fenced|WritesRefused\"})) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))) or vector(0)",
+         "expr": "max((1 - max by (pod) (redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\", type=~\"MemoryFull|ClientLimitReached|Fenced|WritesRefused|UserChanged\"})) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))) or vector(0)",
          "instant": true
         }
        ]
@@ -4371,7 +4387,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-f17cd7e7
+  name: observed-verify-415d752c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4463,9 +4479,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-9b967368
+                  name: observed-verify-25b648c4
               - configMap:
-                  name: observed-verify-1a1d8b14
+                  name: observed-verify-0db0bd0f
         - name: password
           secret:
             defaultMode: 288

@@ -12,435 +12,743 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-e76d46ee
+  name: observed-agent-d5dffdbf
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program addc0d51, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 64702237, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var Uh=require("node:fs");var gm=require("node:crypto"),fo=require("node:fs"),La=require("node:path");var sd={downAfter:jt("DOWN_AFTER_MS",1,100),failoverTimeout:jt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Kh("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:jt("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:jt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
-    maxLag:jt("MAX_LAG",1e3),strict:mr("FENCE"),holdsReplies:mr("HOLDS_REPLIES"),syncsWrites:mr("SYNCS_WRITES"),detectNodeLoss:mr("DETECT_NODE_LOSS"),grace:jt("GRAC\
-    E",1e3,1)};function jt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function mr(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function Kh(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var od=Object.keys(sd);function id(t){return Object.fromEntries(od.map(e=>[e,sd[e].read(t)]))}function ad(t){return Object.fromEntries(od.map(e=>[e,t[e]]))}function $t({detectNodeLoss:t,
-    holdsReplies:e}){return t&&!e}function Ye(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Bt(t){
-    let e=Ye(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
-    "1",offset:te(e,r?"slave_repl_offset":"master_repl_offset",0),priority:te(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:s,syncing:e.get("master_\
-    sync_in_progress")==="1",heardMs:r?Do(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Do(e,"master_link_down_since_seconds"):0,replicas:Xh(e).map(({host:o,offset:i,
-    lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),replicationId:e.get("master_replid")??"",streamOffset:e.get("repl_backlog_active")==="1"?
-    te(e,"master_repl_offset",0):void 0,changes:te(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")===
-    "1"}}function hr(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].reduce((e,[,n])=>e+Number(n),0)}function Xh(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(
-    n))continue;let s=Sn(r);e.push({host:s.get("ip")??"",port:te(s,"port",0),state:s.get("state")??"",offset:te(s,"offset",0),lagMs:Do(s,"lag")})}return e}function Sn(t){
-    return new Map(t.split(",").map(e=>e.split("=",2)))}function te(t,e,n){let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Do(t,e){let n=te(t,
-    e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Z(t){return Array.isArray(t)}function dd(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function tt(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}function Pe(t){let e=nt(t),n=r=>Number(e.get(r)??-1);return{master:Fo(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    "use strict";var Ty=require("node:fs");var vd=require("node:timers/promises"),Qo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,vd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Rr(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Qo(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    a)throw l;i?.(l,c)}await d.wait(o)}}var Rd=require("node:crypto"),Mr=require("node:fs"),Ad=require("node:path");var Re=require("node:fs"),oe=require("node:fs/promises"),An=require("node:path"),Jo=require("node:zlib"),Ar=384;function U(t,e){let n=`${t}.new`;(0,Re.writeFileSync)(
+    n,e,{mode:Ar}),(0,Re.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,oe.open)(n,"w",Ar);try{await(0,oe.writeFile)(r,e),await r.sync()}finally{
+    await r.close()}await(0,oe.rename)(n,t),await ue((0,An.dirname)(t))}function ct(t){return`${JSON.stringify({...t,checksum:(0,Jo.crc32)(JSON.stringify(t))})}
+    `}function Mn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Jo.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Zo(t,e){
+    for(let n of ti(t))await Q(n,ct(e))}function ei(t){let e=ti(t).filter(r=>(0,Re.existsSync)(r)),n=e.map(r=>Mn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
+    "no copy is intact");return n}async function wd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,An.join)(t,n)))await(0,oe.access)(e,oe.constants.R_OK).catch(
+    ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function bd(t){let e=ei(t);return!e||ti(
+    t).every(n=>M(n)===ct(e))?!1:(await Zo(t,e),!0)}function ti(t){return[t,`${t}.copy`]}async function De(t,e){e?await(await(0,oe.open)(t,"a",Ar)).close():await(0,oe.rm)(
+    t,{force:!0}),await ue((0,An.dirname)(t))}async function ue(t){let e=await(0,oe.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,Re.readFileSync)(
+    t,"utf8")}catch{return}}function X(t){(0,Re.rmSync)(t,{force:!0})}function Fe(t,e){(0,Re.writeFileSync)(t,e,{mode:Ar})}function pe(t){let e;try{e=(0,Mr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
+    rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Md="the Secret's password is missing. \
+    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",ie=class t{constructor(e,n){this.
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Ad.join)(e,r),o=M(s);if(o)return new t(s,Ed(o));
+    if(n.value===void 0)return;let i=`${s}.${process.pid}`;Fe(i,ni([n.value]));try{(0,Mr.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{X(i)}return new t(
+    s,Ed(M(s)??ni([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){U(this.path,ni([e,n])),this.current=[e,n]}redacted(e){
+    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function ni([t,e=""]){return`${t}
+    ${e}
+    `}function Ed(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function je(t){return(0,Rd.createHash)("sha256").update(t).digest("hex")}var Ly={};function y(t,e=Ly,n=""){return{name:t,fields:e,text:n}}function xd({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function Od(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var Dy=3e4,Fy=32,jy=Od("agent",process.stderr);function fe(t){jy({event:t.name,...t.fields,message:xd(t)})}var xr=class{constructor(e,n=fe){this.now=e;this.emit=
+    n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
+    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<Dy)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
+    size>Fy&&i!==void 0&&this.loggedAt.delete(i),this.emit(y(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Et=require("node:crypto"),kd=require("node:fs"),_d=require("node:net"),Or=require("node:path");var Y={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var $y="Create the Secret, or add the missing key to it",By="1.3.6.1.5.5.7.3.1",Wy="1.3.6.1.5.5.7.3.2";function lt(t,e){let n={};for(let[i,a]of Object.entries(Y))
+    try{n[i]=(0,kd.readFileSync)((0,Or.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Or.join)(t,a)} cannot be read (${c}). Make it read\
+    able for the pod's group`}:{missing:!0,fault:`${(0,Or.join)(t,a)} is missing. ${$y}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:Uy({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function Uy(t,{host:e,asClient:n,now:r}){let s=Pd(t.cert,Y.cert),o=Pd(t.ca,Y.ca),[i]=s;if(!i.checkPrivateKey(Hy(t.key)))throw new Error(
+    `${Y.key} does not match the certificate in ${Y.cert}. Use the key that the certificate was issued for`);let a=Vy(s,o);for(let c of a)Gy(c,r);Yy(i,e),qy(i,n);let d=(0,Et.createHash)(
+    "sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function Pd(t,e){
+    let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains no PEM certificate (-----BEGIN\
+     CERTIFICATE-----)`);return n.map((r,s)=>{try{return new Et.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function Hy(t){
+    if(t.includes("ENCRYPTED"))throw new Error(`${Y.key} has a passphrase. Store the key unencrypted`);try{return(0,Et.createPrivateKey)(t)}catch{throw new Error(`${Y.
+    key} contains no PEM private key`)}}function Vy(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Td(d,o));if(i)return i.fingerprint256===
+    o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&Td(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${Y.ca} has signed t\
+    he certificate in ${Y.cert}, whose issuer is ${Ld(r)}. Add the root CA to ${Y.ca}, and append any intermediate CAs to the certificate`)}function Td(t,e){try{return e.
+    checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function Gy({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${Ld(n)}`;if(r>Date.parse(e))throw new Error(
+    `${s} expired on ${Id(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${Id(t)}. Wait, or correct the node's clock`)}function Nd({cert:t},e){
+    return Cd(new Et.X509Certificate(t),e)}function Cd(t,e){return((0,_d.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function Yy(t,e){if(Cd(t,e))return;let n=t.
+    subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not include this pod's host name ${e}. Its names are ${r}`)}
+    function qy({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(By))throw new Error("the certificate is not valid for a server. Issue it with extende\
+    dKeyUsage serverAuth");if(e&&!t.includes(Wy))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
+    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function Id(t){return new Date(t).toISOString().replace(".\
+    000Z","Z")}function Ld(t){return`'${(t??"").split(`
+    `).join(", ")}'`}var Se=require("node:fs"),Ud=require("node:net"),Vt=require("node:path"),Hd=require("node:tls");var Ky="/etc/redis-sentinel/auth",iM=`${Ky}/password`,Xy="/etc/redis-sentinel/sentinel-auth",aM=`${Xy}/password`;var ri="/etc/redis-sentinel/program",dM=`${ri}/backup.cjs`,cM=`${ri}/mover.cjs`,lM=`${ri}/bridge.cjs`;var Dd="/data",Fd="/run/redis-sentinel";var jd="certificate",zy="/run/redis-sentinel-exporter",uM=`${zy}/passwords.json`;var $d=require("node:fs"),Bd=require("node:net"),Wd=require("node:path");function Ae(t){return t.replace(/\.$/,"")}function Pr(t){try{let[e=[],n=[]]=(0,$d.readFileSync)(
+    si(t),"utf8").split(`
+    `).map(s=>s.split(" ").filter(o=>(0,Bd.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function si({runDir:t}){return(0,Wd.join)(t,"located")}var Qy=/^tls\.([0-9a-f]{16})$/,Gt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
+    let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
+    e:r,i=(0,Ud.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
+    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,Hd.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
+    .new`;(0,Se.rmSync)(a,{recursive:!0,force:!0}),(0,Se.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,Se.writeFileSync)((0,Vt.join)(
+    a,Y[d]),c,{mode:384});try{(0,Se.renameSync)(a,i)}catch(d){if((0,Se.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return U(
+    (0,Vt.join)(this.settings.runDir,jd),(0,Vt.basename)(i)),o}removeAllExcept(...e){for(let n of(0,Se.readdirSync)(this.settings.runDir)){let[,r]=Qy.exec(n)??[];r!==
+    void 0&&!e.includes(r)&&(0,Se.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Vt.join)(this.settings.runDir,`tls.${e}`)}};function Tr(t){return/\/tls\.([0-9a-f]{16})\//.
+    exec(t)?.[1]}function Ir(t,e){return Je(t)?{servers:t.servers.map(Ae),sentinels:t.sentinels.map(Ae)}:e}function Vd(t,e){let n=(r,s)=>r.map((o,i)=>[Ae(o),s[i]]);
+    return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function ut(t,{clients:e}){return{host:xn(t),asClient:e!=="none",now:Date.now()}}function xn({
+    hasServer:t,servers:e,sentinels:n,ordinal:r}){return Ae((t?e:n)[r])}function Je({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var Gd=500;async function Yd(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:oi(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function oi(t,e,n,r){
+    if(e===void 0)return ie.none();for(;;){let s=pe(e),o=ie.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?Md:`password: ${s.fault}`,s.missing?"wait\
+    ing":"error"),await new Promise(i=>setTimeout(i,Gd))}}async function qd(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=lt(n.dir,
+    ut(t,n));if(o)return t.exporter!==void 0&&Je(t)&&!Nd(o,s)&&fe(y("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the \
+    server`)),new Gt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,Gd))}}var nh=require("node:crypto"),To=require("node:fs"),za=require("node:path");var Kd={downAfter:Yt("DOWN_AFTER_MS",1,100),failoverTimeout:Yt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Jy("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Yt("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Yt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
+    maxLag:Yt("MAX_LAG",1e3),strict:kr("FENCE"),holdsReplies:kr("HOLDS_REPLIES"),syncsWrites:kr("SYNCS_WRITES"),detectNodeLoss:kr("DETECT_NODE_LOSS"),grace:Yt("GRAC\
+    E",1e3,1)};function Yt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function kr(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
+    oneOf(t,["yes","no"])==="yes"}}function Jy(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Xd=Object.keys(Kd);function zd(t){return Object.fromEntries(Xd.map(e=>[e,Kd[e].read(t)]))}function Qd(t){return Object.fromEntries(Xd.map(e=>[e,t[e]]))}function qt({detectNodeLoss:t,
+    holdsReplies:e}){return t&&!e}function Me(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Kt(t){
+    let e=Me(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repl\
+    ica":"master",loading:e.get("loading")==="1",offset:re(e,r?"slave_repl_offset":"master_repl_offset",0),priority:re(e,"slave_priority",-1),master:e.get("master_h\
+    ost")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?ii(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?ii(e,"master_link_down_since_s\
+    econds"):0,replicas:Zy(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
+    streamOffset:o?re(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?re(e,"repl_backlog_first_byte_offset",0):void 0,changes:re(
+    e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function _r(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
+    reduce((e,[,n])=>e+Number(n),0)}function Zy(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=On(r);e.push({host:s.get("ip")??"",port:re(s,"\
+    port",0),state:s.get("state")??"",offset:re(s,"offset",0),lagMs:ii(s,"lag")})}return e}function On(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function re(t,e,n){
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function ii(t,e){let n=re(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function J(t){return Array.isArray(t)}function Jd(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function xe(t){return t.kind!=="silent"?t.message:t.message??`n\
+    o reply within ${Math.round(t.afterMs)} ms`}function $e(t){let e=pt(t),n=r=>Number(e.get(r)??-1);return{master:ai(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),pingPendingMs:n(
-    "last-ping-sent")}}function yr(t){return Z(t)?t.map(e=>Fo(nt(e))):[]}function Wt(t){return(Z(t)?t.map(nt):[]).map(n=>({...Fo(n),priority:Number(n.get("slave-pri\
+    "last-ping-sent")}}function Nr(t){return J(t)?t.map(e=>ai(pt(e))):[]}function Xt(t){return(J(t)?t.map(pt):[]).map(n=>({...ai(n),priority:Number(n.get("slave-pri\
     ority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}
-    function gr(t){if(!Z(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function nt(t){let e=new Map;if(Z(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Fo(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function cd(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function ld(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=zh(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
+    function Cr(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function pt(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ai(t){return{id:t.get("runid")??"",host:t.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function Zd(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function ec(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=eg(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
     void 0&&n-d>=1e4||c&&(s?.isOutdated||s?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
-    memory:{outdatedSince:d,restartedAt:a}}}function zh({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
-    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}function rt(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return rt(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Qh={};function g(t,e=Qh,n=""){return{name:t,fields:e,text:n}}function ud({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var Ko=require("node:fs"),vt=require("node:path"),vd=require("node:timers/promises");var ve=require("node:fs"),Te=require("node:fs/promises"),jo=require("node:path"),$o=require("node:zlib"),Sr=384;function U(t,e){let n=`${t}.new`;(0,ve.writeFileSync)(
-    n,e,{mode:Sr}),(0,ve.renameSync)(n,t)}async function ee(t,e){let n=`${t}.new`,r=await(0,Te.open)(n,"w",Sr);try{await(0,Te.writeFile)(r,e),await r.sync()}finally{
-    await r.close()}await(0,Te.rename)(n,t),await de((0,jo.dirname)(t))}function Ut(t){return`${JSON.stringify({...t,checksum:(0,$o.crc32)(JSON.stringify(t))})}
-    `}function Bo(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,$o.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Wo(t,e){
-    for(let n of Ho(t))await ee(n,Ut(e))}function Uo(t){let e=Ho(t).filter(r=>(0,ve.existsSync)(r)),n=e.map(r=>Bo(x(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function pd(t){let e=Uo(t);return!e||Ho(t).every(n=>x(n)===Ut(e))?!1:(await Wo(t,e),!0)}function Ho(t){return[t,`${t}.copy`]}
-    async function st(t,e){e?await(await(0,Te.open)(t,"a",Sr)).close():await(0,Te.rm)(t,{force:!0}),await de((0,jo.dirname)(t))}async function de(t){let e=await(0,Te.open)(
-    t,"r");try{await e.sync()}finally{await e.close()}}function x(t){try{return(0,ve.readFileSync)(t,"utf8")}catch{return}}function X(t){(0,ve.rmSync)(t,{force:!0})}
-    function Ie(t,e){(0,ve.writeFileSync)(t,e,{mode:Sr})}var md=require("node:dns/promises"),ot=require("node:fs"),vr=require("node:net"),Vo=require("node:path"),hd=require("node:timers/promises");var Jh="hosts",Zh=500;async function yd(t){let{settings:e,resolve:n=Yo,everyMs:r=Zh}=t,s=qo(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,hd.setTimeout)(r);await Promise.race([Promise.
+    memory:{outdatedSince:d,restartedAt:a}}}function eg({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
+    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var ui=require("node:fs"),Rt=require("node:path"),ac=require("node:timers/promises");var nc=require("node:dns/promises"),zt=require("node:fs"),di=require("node:net"),rc=require("node:path"),sc=require("node:timers/promises");var tg="hosts",ng=500;async function oc(t){let{settings:e,resolve:n=li,everyMs:r=ng}=t,s=Pr(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,sc.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Go(e,
-    l),l}function Go(t,{servers:e,sentinels:n}){U(Sd(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return ci(e,
+    l),l}function ci(t,{servers:e,sentinels:n}){U(si(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function Yo(t){return(0,vr.isIP)(t)!==0?t:(await(0,md.lookup)(t)).address}function gd({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...fd(t,r.
-    servers),...fd(e,r.sentinels)])].filter(([a])=>(0,vr.isIP)(a)===0).map(([a,d])=>`${d} ${ke(a)}`),i=(0,Vo.join)(n,Jh);(0,ot.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
-    (0,ot.rmdirSync)(i),(0,ot.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
+    `)}async function li(t){return(0,di.isIP)(t)!==0?t:(await(0,nc.lookup)(t)).address}function ic({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...tc(t,r.
+    servers),...tc(e,r.sentinels)])].filter(([a])=>(0,di.isIP)(a)===0).map(([a,d])=>`${d} ${Ae(a)}`),i=(0,rc.join)(n,tg);(0,zt.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    (0,zt.rmdirSync)(i),(0,zt.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
     `)}
-    `,{mode:420})}function fd(t,e){return t.map((n,r)=>[n,e[r]])}function ke(t){return t.replace(/\.$/,"")}function qo(t){try{let[e=[],n=[]]=(0,ot.readFileSync)(Sd(
-    t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,vr.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Sd({runDir:t}){return(0,Vo.join)(t,"located")}var ey=5e3,Xo="former-addresses.json",zo="sentinel.outdated";function wr(t){return JSON.parse(x((0,vt.join)(t,Xo))??"{}")}function wd(t){return(0,Ko.existsSync)(
-    (0,vt.join)(t,Xo))}function bd(t){return(0,Ko.existsSync)((0,vt.join)(t,zo))}function Ed(t){X((0,vt.join)(t,zo))}async function Rd(t,e){let{settings:n,resolve:r=Yo,
-    everyMs:s=ey}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(wr(n.runDir)),c;for(;;){
-    await(0,vd.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=cd({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return ty(n,a,u.adopt),u.adopt}}function ty(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(wr(r)),...o].filter(([c])=>!Object.values(s).includes(c));U((0,vt.join)(r,Xo),JSON.stringify(Object.fromEntries(a))),Ie((0,vt.join)(r,zo),"");let d=c=>c.
-    map(l=>s[l]);Go(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var ny=1e3,ry=1e3,br=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new B(ny);memory={};isRunning=!1;tick(e){
+    `,{mode:420})}function tc(t,e){return t.map((n,r)=>[n,e[r]])}var rg=5e3,pi="former-addresses.json",fi="sentinel.outdated";function Lr(t){return JSON.parse(M((0,Rt.join)(t,pi))??"{}")}function dc(t){return(0,ui.existsSync)(
+    (0,Rt.join)(t,pi))}function cc(t){return(0,ui.existsSync)((0,Rt.join)(t,fi))}function lc(t){X((0,Rt.join)(t,fi))}async function uc(t,e){let{settings:n,resolve:r=li,
+    everyMs:s=rg}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Lr(n.runDir)),c;for(;;){
+    await(0,ac.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Zd({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=u.pending,!!u.adopt)return sg(n,a,u.adopt),u.adopt}}function sg(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(Lr(r)),...o].filter(([c])=>!Object.values(s).includes(c));U((0,Rt.join)(r,pi),JSON.stringify(Object.fromEntries(a))),Fe((0,Rt.join)(r,fi),"");let d=c=>c.
+    map(l=>s[l]);ci(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}function ft(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.
+    NEGATIVE_INFINITY;get due(){return ft(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var og=1e3,ig=1e3,Dr=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new B(og);memory={};isRunning=!1;tick(e){
     return this.schedule.startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,
-    plan:n,clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await vn(o,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
-    master:a}=await this.observe(),{orders:d,memory:c}=ld(i,this.memory,r.now());this.memory=c;for(let l of d)s(g("address-repair",{order:l,master:a})),l==="restart\
-    -sentinel"?this.hooks.restartSentinel():l==="reconnect-to-master"?await vn(o,"CLIENT","KILL","TYPE","master"):this.hooks.reapplyRole()}async observe(){let{plan:e,
+    plan:n,clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await Pn(o,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
+    master:a}=await this.observe(),{orders:d,memory:c}=ec(i,this.memory,r.now());this.memory=c;for(let l of d)s(y("address-repair",{order:l,master:a})),l==="restart\
+    -sentinel"?this.hooks.restartSentinel():l==="reconnect-to-master"?await Pn(o,"CLIENT","KILL","TYPE","master"):this.hooks.reapplyRole()}async observe(){let{plan:e,
     memberNames:n}=this.context,{canonical:r,isFormer:s}=n,o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),
     d=o(await i())??a?.master,l=(d===void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==
     e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).
     includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;if(!n.
-    hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await vn(s,"SENTINEL","MASTER",e.masterName),i=await vn(s,"SENTINEL","REPLICAS",e.masterName);
-    if(o===void 0||i===void 0)return;let{host:a}=Pe(o).master;return{master:r.canonical(a),isOutdated:bd(e.runDir)||r.isFormer(a),listsFormerReplica:Wt(i).some(d=>r.
-    isFormer(d.host))}}async info(e){let n=await vn(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?Bt(n):void 0}};function vn(t,...e){
-    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),ry)})}var pi=require("node:fs/promises"),Pt=require("node:path");function Md(t,e){let n=Ad(t),r=Ad(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function xd(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Ad(t){return t.split("-",1).join().split(".").map(Number)}var sy={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
-    redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function oy(t){return sy[t]}function iy(t,e,n){let r=oy(t);return!r||r.engine===e&&Md(n,r.version)}function Od(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>iy(i,e,n));return r.filter(s).join(`
-    `)}var _d=require("node:crypto"),Qo=require("node:fs"),Jo=require("node:path");var Pd=require("node:crypto"),wt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Td="backup";function we(t,e){return(0,Pd.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function z(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Id({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
-    requirepass ${z(t)}`;return e!==void 0?[s,r(z(`>${t}`),z(`>${e}`))]:n.length===0?[s]:[s,r(z(`>${t}`))]}var Nd={server:"users.acl",sentinel:"sentinel-users.acl"};function j({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:we(
-    n,e)}}function Ht(t,e){return{user:j(t,"agent","").user,get used(){return j(t,"agent",e.used).password},get accepted(){return j(t,"agent",e.accepted).password}}}
-    var Er=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
-    this.userLines(e).map(s=>[s,...r].join(" ")):[...Id(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
-    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Dd(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
-    e)){let o=this.hasOwnSecret(r)?void 0:this.hashesOf(r,s);o&&n.push(kd(r,o))}return n}userPasswordCommand(e){return kd(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){
-    if(/^(off|on nopass)\b/.test(n))return;if(this.hasOwnSecret(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=wt.includes(e);
-    return[r,s].flatMap(i=>i===void 0?[]:qe(o?we(i,e):i))}hasOwnSecret(e){return Cd(e)}templates(e){return Ld((0,Qo.readFileSync)((0,Jo.join)(this.settings.configDir,
-    Nd[e]),"utf8"))}};function it({configDir:t}){let e=(0,Qo.readFileSync)((0,Jo.join)(t,Nd.server),"utf8");return Ld(e).flatMap(({name:n})=>Cd(n)?n:[])}function Cd(t){
-    return t!=="default"&&!wt.includes(t)}function Ld(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function qe(t){return(0,_d.createHash)("sha25\
-    6").update(t).digest("hex")}function Dd(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function kd(t,e){return["ACL","SETUSER",t,"resetpass",
-    ...Dd(e).split(" ")]}var Vt=require("node:path"),ay={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function _e(t,e){return(0,Vt.join)(t,ay[e])}
-    function wn(t){return(0,Vt.join)(t,"redis.repaired")}function bt(t){return(0,Vt.join)(t,"redis.snapshots")}function Rr(t){return(0,Vt.join)(t,"sentinel","addres\
-    ses")}function Ar(t){return(0,Vt.join)(t,"redis.pid")}function h(t,e,n=dy){return{memory:t,orders:[],needs:n,why:e}}var dy={};var Fd={proposed:[]};function D(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=D(e)}function Gt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
-    flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function bn(t){let{settled:e,proposed:n}=Gt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function Zo(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!cy(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:jd(t.file,e.file)}function jd(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return En(t,e)>=0&&(n||!e.hasGap)}function cy({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function $d(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function Bd(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Zo(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    jd(r,o.file))}function Mr(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||
-    t.file!==void 0&&En(t.file,e.file)>=0}function En(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Ee={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Rn(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function ei(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Wd({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Gt([t.membership,{proposed:n}])}}function An({record:t,ballot:e}){return Rn(t.promised,e)}function Ud({
-    ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function ti(t,e){return e.filter(n=>n.position!==void 0&&Rn(
-    n.ballot,t))}function Hd(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=bn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
-    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Bd(t.position,s))return!0;let i=d=>r?d:$d(d),a=e.filter(({position:d})=>Zo(
-    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>be(a,d))}function Et({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function Vd(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Et(t)||!Mr(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??ni(d)??u,f=a.isForced||ly(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
-    0,lineage:p,forcedIn:f},y=Yd(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function ly({ordinal:t,record:e,ballot:n,peers:r},{
-    position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===
-    0||o!==t&&!a}function Rt({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
-    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function Gd(t,e){let n=Rt(t);return n&&n.master!==t.ordinal?Yd(t,e,n):void 0}function Yd(t,{
-    run:e,info:n,position:r},s){if(!An(t)||n.role!=="replica")return;let o=Gt([t.record,...t.peers].map(i=>i.membership));return{...t.record,term:s,membership:o,joinedWith:{
-    run:e,replicationId:n.replicationId,position:r}}}function qd({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===
-    s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&be([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.
-    epoch===s)?.membership.settled;return a&&{...n,membership:Gt([n.membership,{settled:a,proposed:[]}])}}function Kd(t,e,n){let r=Math.max(e,...bn(Qd(n).map(({membership:o})=>o)));
-    return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function Xd(t,e){let n=Qd(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,
-    isWritable:o}=ei({...Ee,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...Ee,epoch:s,isWritable:o},term:{epoch:r,
-    isWritable:o,startOffset:0,lineage:ni(n)},membership:Gt([{proposed:i},...n.map(({membership:a})=>a)])}}function Mn({term:t},e){return e===void 0||t.lineage===void 0||
-    t.lineage===e}function zd({term:t},e){let n=e.find(s=>s.isLeading&&!Mn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.lineage===n.term.lineage).map(({ordinal:s})=>s);
-    return be(r,n.size)}function Qd(t){let e=ni(t);return t.filter(n=>Mn(n,e))}function ni(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(
-    ({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var Yt=1e3,xn=400,uy=2.5*Yt,On="See the runbook 'Manual promotion'";function ce({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Mn(r,e?.term.lineage)&&
-    n.push(r);return n}function K({agents:t,epochRecord:e,now:n},r,s=uy){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Mn(o.report,e?.term.lineage)?
-    o.report:void 0}function ne(t){return[...t.agents.keys()].flatMap(e=>K(t,e)??[])}function W({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
-    report.address}function xr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:ce(t).find(r=>r.address===e)?.ordinal}function Re(t){let e=t.at(-1);return t.length===
-    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function O({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var py=1e3;function N(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:_(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
-    s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:_(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
-    a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:_(u,e);p?.epoch===s&&p.master===a&&c++}return{
-    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function _(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Or(t,e){for(let n of t.sentinels.values())
-    if(_(n,e)?.elected)return!0;return!1}function M(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var fy=2e3;function Pn(t){return t.linkUp&&
-    t.heardMs<fy}function re(t,e,n=py){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Ne(t){return t?.contact==="denied"||
-    t?.contact==="untrusted"||t?.contact==="busy"}function C(t){return t.servers.get(t.plan.me)}function Tn({role:t,master:e},n){return t==="replica"&&e===n}function Ce(t){
-    return C(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?M(C(t),t.server.since):void 0}function Jd(t){return C(t)?.contact===
-    "refused"}function Le(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function Pr({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
-    contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${D(t.sentinels.length)} are required`+r("d\
-    enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
-    nnections to")}var Zd=6e4,my=400,hy=1e3,yy=1e4,gy=13e3,Sy=500;function ec({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-hy,Math.floor(r/2))}function Tr({now:t,
-    busySince:e}){return e!==void 0&&t-e<gy}function tc(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=_(d,
-    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=vy(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
-    l!==void 0?Zd:o.downAfter,f=r?my:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:y=-1/0}=e,v=m&&e.isConfirmed||
-    c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=Sy);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
-    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function vy(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<yy?"busy":"unre\
-    sponsive",c=n?d:K(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:Zd,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var Sc=require("node:path");var nc="relay.json",rc="/drain",sc="/heartbeat";var he=require("node:fs"),hc=require("node:net"),qt=require("node:path"),yc=require("node:tls");var wy="/etc/redis-sentinel/auth",zA=`${wy}/password`,by="/etc/redis-sentinel/sentinel-auth",QA=`${by}/password`;var ri="/etc/redis-sentinel/program",JA=`${ri}/backup.cjs`,ZA=`${ri}/mover.cjs`,eM=`${ri}/bridge.cjs`;var oc="/run/redis-sentinel";var ic="certificate",Ey="/run/redis-sentinel-exporter",tM=`${Ey}/passwords.json`;var At=require("node:crypto"),lc=require("node:fs"),uc=require("node:net"),Ir=require("node:path"),q={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Ry="Create the S\
-    ecret, or add the missing key to it",Ay="1.3.6.1.5.5.7.3.1",My="1.3.6.1.5.5.7.3.2";function at(t,e){let n={};for(let[i,a]of Object.entries(q))try{n[i]=(0,lc.readFileSync)(
-    (0,Ir.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Ir.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,Ir.join)(t,a)} is missing. ${Ry}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:xy({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function xy(t,{
-    host:e,asClient:n,now:r}){let s=ac(t.cert,q.cert),o=ac(t.ca,q.ca),[i]=s;if(!i.checkPrivateKey(Oy(t.key)))throw new Error(`${q.key} does not match the certificat\
-    e in ${q.cert}. Use the key that the certificate was issued for`);let a=Py(s,o);for(let c of a)Ty(c,r);Iy(i,e),ky(i,n);let d=(0,At.createHash)("sha256").update(
-    Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function ac(t,e){let n=t.match(
-    /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains no PEM certificate (-----BEGIN CERTIFICATE--\
-    ---)`);return n.map((r,s)=>{try{return new At.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function Oy(t){if(t.includes(
-    "ENCRYPTED"))throw new Error(`${q.key} has a passphrase. Store the key unencrypted`);try{return(0,At.createPrivateKey)(t)}catch{throw new Error(`${q.key} contai\
-    ns no PEM private key`)}}function Py(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>dc(d,o));if(i)return i.fingerprint256===o.fingerprint256?
-    n:[...n,i];let a=t.find(d=>!n.includes(d)&&dc(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${q.ca} has signed the certificate in\
-     ${q.cert}, whose issuer is ${mc(r)}. Add the root CA to ${q.ca}, and append any intermediate CAs to the certificate`)}function dc(t,e){try{return e.checkIssued(
-    t)&&e.verify(t.publicKey)}catch{return!1}}function Ty({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${mc(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
-     expired on ${cc(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${cc(t)}. Wait, or correct the node's clock`)}function pc({cert:t},e){
-    return fc(new At.X509Certificate(t),e)}function fc(t,e){return((0,uc.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function Iy(t,e){if(fc(t,e))return;let n=t.
-    subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not include this pod's host name ${e}. Its names are ${r}`)}
-    function ky({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(Ay))throw new Error("the certificate is not valid for a server. Issue it with extende\
-    dKeyUsage serverAuth");if(e&&!t.includes(My))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
-    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function cc(t){return new Date(t).toISOString().replace(".\
-    000Z","Z")}function mc(t){return`'${(t??"").split(`
-    `).join(", ")}'`}var _y=/^tls\.([0-9a-f]{16})$/,Kt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
-    return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
-    let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
-    e:r,i=(0,hc.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
-    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,yc.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
-    .new`;(0,he.rmSync)(a,{recursive:!0,force:!0}),(0,he.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,he.writeFileSync)((0,qt.join)(
-    a,q[d]),c,{mode:384});try{(0,he.renameSync)(a,i)}catch(d){if((0,he.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return U(
-    (0,qt.join)(this.settings.runDir,ic),(0,qt.basename)(i)),o}removeAllExcept(...e){for(let n of(0,he.readdirSync)(this.settings.runDir)){let[,r]=_y.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,he.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,qt.join)(this.settings.runDir,`tls.${e}`)}};function kr(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function _r(t,e){return Ke(t)?{servers:t.servers.map(ke),sentinels:t.sentinels.map(ke)}:e}function gc(t,e){let n=(r,s)=>r.map((o,i)=>[ke(o),s[i]]);
-    return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function dt(t,{clients:e}){return{host:In(t),asClient:e!=="none",now:Date.now()}}function In({
-    hasServer:t,servers:e,sentinels:n,ordinal:r}){return ke((t?e:n)[r])}function Ke({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Nr({tls:t,bind:e,local:n}){return t?.transition?n:e}function Cr({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Lr(t,e,n){
-    let r=gc(t,n),s=e?.resolver(In(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ke(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
-    d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Ny=1e3,Dr=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,Sc.join)(this.context.settings.runDir,nc);try{return U(r,n),this.written=n,1/0}catch(s){return this.context.log(g("error",{},
-    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+Ny,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...j(
-    e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function vc(t){return t.podIps?[...new Set(
-    [t.local,...t.podIps])].join(" "):Nr(t)}function wc({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var Cy={none:"no",optional:"optional",required:"yes"};function Fr(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(si(n.dir)).map(([s,o])=>`${s} ${z(o)}`),`tls-auth-clients ${Cy[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
-    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function si(t){return{"tls-cert-file":`${t}/${q.cert}`,"tls-key-file":`${t}/${q.key}`,"tls-ca-cert-file":`${t}/${q.
-    ca}`}}var oi=1;function bc(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
-    `bind ${r}`,...Fr("redis",s,l),`dir ${z(o)}`,`pidfile ${z(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
-    user}`],...c.password===void 0?[]:[`masterauth ${z(c.password)}`],"replica-priority 0",`replicaof ${a} ${oi}`].join(`
-    `)}
-    `}var Rc=require("node:crypto");function Ac(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Fr("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${z(t.dir)}`,
-    ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${z(a.password)}`],`sentinel myid ${t.
-    sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
-    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${z(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
-    configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
-    lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
-    `)}
-    `}function Mc(...t){return(0,Rc.createHash)("sha1").update(t.join("/")).digest("hex")}function jr(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
-    for(let s of(t??"").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Ec(a[0]):(i==="config-epoch"||i==="leader-epo\
-    ch")&&a[0]===e&&(r[i]=Ec(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Ec(t){return t!==
-    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var Jc=require("node:crypto"),ui=require("node:path");var Oc=require("node:net"),Pc=require("node:tls");function Tc({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Ic(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var Ly=1e4,xc=Buffer.allocUnsafe(64*1024);function kc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:xc,callback:a=>(r?.(xc.subarray(0,
-    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Ly};return n?(0,Pc.connect)({...i,...n}):(0,Oc.connect)(i)}var Dy=["ECONNRESET","ECONNABORTED","EPIPE"],Fy=[
-    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],jy=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function _c(t,e){if(t instanceof AggregateError)return $y(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    Dy.includes(n)?{kind:"refused",message:r}:jy.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function $y(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Fy.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var kn={replyBytes:67108864,lineBytes:65536,depth:16},se=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Nc=32,By=64*1024,Wy={"+":t=>t,"-":t=>({
-    error:t}),":":Vy,"(":t=>t,",":Gy,"#":t=>t==="t"?1:0,_:()=>null},Uy=["$","!","="],Hy={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Cc=13,Lc=10,$r=class{constructor(e,n=kn,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await Pn(s,"SENTINEL","MASTER",e.masterName),i=await Pn(s,"SENTINEL","REPLICAS",e.masterName);
+    if(o===void 0||i===void 0)return;let{host:a}=$e(o).master;return{master:r.canonical(a),isOutdated:cc(e.runDir)||r.isFormer(a),listsFormerReplica:Xt(i).some(d=>r.
+    isFormer(d.host))}}async info(e){let n=await Pn(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?Kt(n):void 0}};function Pn(t,...e){
+    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),ig)})}var Qc=require("node:fs"),Ai=require("node:net"),Jc=require("node:path");var fc=require("node:net"),mc=require("node:tls");function hc({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function yc(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(t)}var ag=1e4,pc=Buffer.allocUnsafe(64*1024);function gc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:pc,callback:a=>(r?.(pc.subarray(0,
+    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ag};return n?(0,mc.connect)({...i,...n}):(0,fc.connect)(i)}var dg=["ECONNRESET","ECONNABORTED","EPIPE"],cg=[
+    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],lg=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Sc(t,e){if(t instanceof AggregateError)return ug(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    dg.includes(n)?{kind:"refused",message:r}:lg.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function ug(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!cg.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}var Tn={replyBytes:67108864,lineBytes:65536,depth:16},ae=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},vc=32,pg=64*1024,fg={"+":t=>t,"-":t=>({
+    error:t}),":":yg,"(":t=>t,",":gg,"#":t=>t==="t"?1:0,_:()=>null},mg=["$","!","="],hg={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},wc=13,bc=10,Fr=class{constructor(e,n=Tn,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    Lc,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new se(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Cc)throw new se("a line does not end in CR LF");let d=String.
+    bc,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ae(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==wc)throw new ae("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Cc||a[d+s+1]!==Lc)throw new se("a bulk\
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==wc||a[d+s+1]!==bc)throw new ae("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=Wy[e]?.(n),s=Hy[e];if(r!==void 0)this.add(r);else if(Uy.includes(e))this.startBulk(e,Dc(n));else if(s)this.startList(s.kind,s.per*Dc(
-    n));else throw new se(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
-    if(3*n>this.limits.replyBytes)throw new se(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new se(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new se("a push message inside a reply");n<0?this.add(null):(this.count(Nc),this.open.push({kind:e,items:[],
-    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(Nc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
+    4):c),o}parseLine(e,n){let r=fg[e]?.(n),s=hg[e];if(r!==void 0)this.add(r);else if(mg.includes(e))this.startBulk(e,Ec(n));else if(s)this.startList(s.kind,s.per*Ec(
+    n));else throw new ae(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
+    if(3*n>this.limits.replyBytes)throw new ae(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new ae(`lists nested more than ${this.limits.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new ae("a push message inside a reply");n<0?this.add(null):(this.count(vc),this.open.push({kind:e,items:[],
+    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(vc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
-    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new se(`a rep\
+    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new ae(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>By&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Vy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new se(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Gy(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Dc(t){if(!/^(-1|\d{1,15})$/.test(t))throw new se(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var _n=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>pg&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function yg(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ae(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function gg(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Ec(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ae(
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var In=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};var Fc=["subscribe","psubscribe","ssubscribe"],Yy=["message","pmessage","smessage"],qy=["CLIENT","REPLY","SKIP"],Ky=1e3,Xy=1e4,Mt=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new $r((r,s)=>this.receive(
-    r,s),n.limits??kn),this.socket=kc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(_c(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    timeout=setTimeout(n,Math.min(e,this.ms))}};var Rc=["subscribe","psubscribe","ssubscribe"],Sg=["message","pmessage","smessage"],vg=["CLIENT","REPLY","SKIP"],wg=1e3,bg=1e4,At=class t{constructor(e,n){this.
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Fr((r,s)=>this.receive(
+    r,s),n.limits??Tn),this.socket=gc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Sc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.resolve(this.ended);
-    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Xy)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
-    pending.length} commands without a reply`})}return r&&(this.outbox+=ai(qy)+ai(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=Ky}=this.endpoint,r=Tc(this.endpoint);this.connectTimer=new _n(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Ic(s.message);s.kind==="reply"||o?
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??bg)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
+    pending.length} commands without a reply`})}return r&&(this.outbox+=hi(vg)+hi(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=wg}=this.endpoint,r=hc(this.endpoint);this.connectTimer=new In(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&yc(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=Fc.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>ii(i,{kind:"silent",
-    afterMs:performance.now()-s});i.timer=new _n(r,a)}this.pending.push(i),this.outbox+=ai(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    let s=performance.now(),o=Rc.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>mi(i,{kind:"silent",
+    afterMs:performance.now()-s});i.timer=new In(r,a)}this.pending.push(i),this.outbox+=hi(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
-    e)}catch(n){if(!(n instanceof se))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=Z(e)?e[0]:void 0,[s]=this.pending;
-    if(s&&s.confirmations>0&&Fc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(Z(e)&&(n||this.subscribed&&Yy.includes(
-    String(r)))){this.options.onPush?.(e);return}let o=zy(e),i=this.pending.shift();i?ii(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
+    e)}catch(n){if(!(n instanceof ae))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=J(e)?e[0]:void 0,[s]=this.pending;
+    if(s&&s.confirmations>0&&Rc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(J(e)&&(n||this.subscribed&&Sg.includes(
+    String(r)))){this.options.onPush?.(e);return}let o=Eg(e),i=this.pending.shift();i?mi(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(
-    0))ii(n,e);this.settleReady(e),this.settleClosed(e)}}};async function De(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Mt.open({...t,connectTimeoutMs:s},
-    {limits:r}),i=await o.send(e,n);return o.close(),i}function ii(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function zy(t){return typeof t!=
-    "object"||t===null||Z(t)?{kind:"reply",reply:t}:{kind:dd(t.error),message:t.error}}function ai(t){return`*${t.length}\r
+    0))mi(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Be(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=At.open({...t,connectTimeoutMs:s},
+    {limits:r}),i=await o.send(e,n);return o.close(),i}function mi(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Eg(t){return typeof t!=
+    "object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:Jd(t.error),message:t.error}}function hi(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var Qy=1e3,le={...kn,replyBytes:6*1024*1024},oe=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    `).join("")}`}function Ac(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var jr=1,yi="in use";function Mc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function $r(t){return Ac(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),jr)}var Oc=5e3,xc=1e4,Rg=3e4,Ag=6e4;function Pc(){return{polledAt:Number.NEGATIVE_INFINITY}}function Tc(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
+    announcesAddresses)return{memory:e,orders:[],why:yi};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
+    ...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.
+    own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[y("certificate-in-use",{id:n})],why:yi}:{memory:o,orders:i,
+    log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which certificate the local Sentinel\
+     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<Ag)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=Mg(t,t.own);if(p!==void 0)return{memory:{
+    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?xc*(1+t.own):xc,v=t.sentinels.every((E,w)=>w===t.own||Ic(E))?m:Rg;if(r-f<v)return{memory:{
+    ...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,
+    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[y("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function Mg({sentinels:t,current:e},n){
+    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Ic(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
+    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function Ic({healthy:t,
+    untrusted:e}){return t||e===!0}var Br=class{constructor(e,n=Tc){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Pc();schedule=new B(Oc);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
+    n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
+    sentinels:o,own:a,announcesAddresses:d},{memory:u,orders:p,log:f=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let g of f)n.log(g);for(let g of p)
+    this.execute(g)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var xg=1e3,me={...Tn,replyBytes:6*1024*1024},de=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}abort(){let{session:e}=this;e&&(e.isAborted=
     !0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).
     then(d=>{if(d.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),
     this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&
-    r.accepted!==void 0?r.accepted:r.used,d=Mt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:Qy},{setup:typeof o=="function"?o():o,limits:le,
+    r.accepted!==void 0?r.accepted:r.used,d=At.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:xg},{setup:typeof o=="function"?o():o,limits:me,
     onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=
-    this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var xt="redis-sentinel:agent:mark",jc="agent:confirm",Nn="agent:lease";var $c=1e3,Bc=1e3;function Wc(t,e){if(e<$c)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<$c&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Uc(t,e){
+    this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var Xc=require("node:path");var gi=require("node:fs"),Si=require("node:path");var kc=require("node:crypto"),Mt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],_c="backup";function Oe(t,e){return(0,kc.createHmac)(
+    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var Nc="cdk8s-redis-sentinel:";function Z(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Cc({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
+    requirepass ${Z(t)}`;return e!==void 0?[s,r(Z(`>${t}`),Z(`>${e}`))]:n.length===0?[s]:[s,r(Z(`>${t}`))]}var Dc={server:"users.acl",sentinel:"sentinel-users.acl"};function j({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Oe(
+    n,e)}}function Qt(t,e){return{user:j(t,"agent","").user,get used(){return j(t,"agent",e.used).password},get accepted(){return j(t,"agent",e.accepted).password}}}
+    var Wr=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
+    this.userLines(e).map(s=>[s,...r].join(" ")):[...Cc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
+    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${$c(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
+    e)){let o=this.hasOwnSecret(r)?void 0:this.hashesOf(r,s);o&&n.push(Lc(r,o))}return n}userPasswordCommand(e){return Lc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){
+    if(/^(off|on nopass)\b/.test(n))return;if(this.hasOwnSecret(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Mt.includes(e);
+    return[r,s].flatMap(i=>i===void 0?[]:je(o?Oe(i,e):i))}hasOwnSecret(e){return Fc(e)}templates(e){return jc((0,gi.readFileSync)((0,Si.join)(this.settings.configDir,
+    Dc[e]),"utf8"))}};function We({configDir:t}){let e=(0,gi.readFileSync)((0,Si.join)(t,Dc.server),"utf8");return jc(e).flatMap(({name:n})=>Fc(n)?n:[])}function Fc(t){
+    return t!=="default"&&!Mt.includes(t)}function jc(t){return t.split(`
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function $c(t){return t.length===0?"off":["on",
+    ...t.map(e=>`#${e}`)].join(" ")}function Lc(t,e){return["ACL","SETUSER",t,"resetpass",...$c(e).split(" ")]}var Bc=8e3,Og=20,vi=25;function Wc(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,
+    d={cpu:a<Og?i.everyMs:Bc};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};if(!n||n.at<=i.seenAt)
+    return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<vi)return{memory:{everyMs:wi,seenAt:n.at,normalSamples:a+1},orders:[],needs:d,why:"CPU u\
+    sage is normal"};if(!i.isBusy)return{memory:{everyMs:i.everyMs,isBusy:!0,seenAt:n.at},orders:[],needs:d,why:"CPU usage is high; the Sentinel may be in a busy lo\
+    op"};let c=Math.min(Bc,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a b\
+    usy loop",log:[y("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var wi=1e3;var Uc={proposed:[]};function D(t){return Math.floor(t/2)+1}function Pe(t,e){return t.filter(n=>n<e).length>=D(e)}function Jt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
+    return{settled:n,proposed:r}}function kn(t){let{settled:e,proposed:n}=Jt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Pg=1e3;function C(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:N(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
+    s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:N(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
+    a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:N(u,e);p?.epoch===s&&p.master===a&&c++}return{
+    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function N(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ur(t,e){for(let n of t.sentinels.values())
+    if(N(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Tg=2e3;function _n(t){return t.linkUp&&
+    t.heardMs<Tg}function ce(t,e,n=Pg){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Ue(t){return t?.contact==="denied"||
+    t?.contact==="untrusted"||t?.contact==="busy"}function _(t){return t.servers.get(t.plan.me)}function xt({role:t,master:e},n){return t==="replica"&&e===n}function He(t){
+    return _(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(_(t),t.server.since):void 0}function Hc(t){return _(t)?.contact===
+    "refused"}function Te(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function Hr({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
+    contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${D(t.sentinels.length)} are required`+r("d\
+    enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
+    nnections to")}var Vc=1e3,Gc=1e3;function Yc(t,e){if(e<Vc)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<Vc&&n!=="confirmed"&&n!=="lease")return!1}return!0}function qc(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Pn(t)&&Pn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Bc==s.lagMs<=Bc;return n.
-    address===s.address&&n.online===s.online&&o})}function Hc(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
+    e.rewriting&&(t.role==="master"||_n(t)&&_n(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Gc==s.lagMs<=Gc;return n.
+    address===s.address&&n.online===s.online&&o})}function Kc(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
-    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Vc=require("node:fs"),Fe=require("node:fs/promises"),Ot=require("node:path"),Ae="appendonlydir",ct="appendonly.aof.manifest",Gc=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
-    Jy=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function Br(t){let e=await(0,Fe.readFile)((0,Ot.join)(t,ct),"utf8").catch(()=>"");if(!e.endsWith(
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Zt=class{link;constructor(e,n){this.link=new de({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Ig(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Ig(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
+    efused":"closed";default:return t.kind}}var Vr=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
+    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:Qt(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>kg(r.dataDir):void 0,onReady:d?
+    ()=>this.setDebug():void 0},l=new Zt(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
+    (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
+    context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?
+    [c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:g,failoverState:v,heardMs:S,downAfterMs:E}=$e(u);if(m.host==="")return!1;let w=R=>m.flags.includes(R),P=l;if(l=
+    w("failover_in_progress"),l&&!P)return"again";s.master=Cr(f??null)?.host??m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:g,subjectivelyDown:w(
+    "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:m.id!=="",isForced:w(
+    "force_failover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},$=Kc(G,n.view);return n.view=G,n.viewAt=p,$?"same":!0}},replicas:{commands:()=>[
+    ["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=Xt(u).toSorted((m,g)=>Number(a(g.host))-Number(a(m.host)));return s.replicas=f.map(({host:m})=>m),
+    n.replicas=new Map(f.map(({host:m,flags:g})=>[i(m),g.join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&
+    {cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.
+    links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(y("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
+    let n=Me(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
+    i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
+    100}),this.cpu!==void 0&&this.cpu.percent<vi?"same":!0}};function bi(t){let e=M((0,Xc.join)(t,"sentinel","sentinel.conf"))??"";return Tr(/^tls-cert-file .*$/m.exec(
+    e)?.[0]??"")}function zc(t){let e=t.split(`
+    `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
+    `))?.[1]}function kg(t){let e=bi(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var _g={none:"no",optional:"optional",required:"yes"};function Gr(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
+    t ${r?.tls??e}`,...Object.entries(Ei(n.dir)).map(([s,o])=>`${s} ${Z(o)}`),`tls-auth-clients ${_g[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function Ei(t){return{"tls-cert-file":`${t}/${Y.cert}`,"tls-key-file":`${t}/${Y.key}`,"tls-ca-cert-file":`${t}/${Y.
+    ca}`}}var Mi=1e3,Yr=864e5,Ng=14*Yr,qr=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new Br(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
+    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/Yr*10)/10,...this.ignored!==void 0&&
+    {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
+    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,Ai.isIP)(
+    i)!==0&&(0,Ai.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
+    current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
+    let{value:o,fault:i}=lt(s.dir,ut(n,s));if(!o){i!==this.ignored&&r(y("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
+    return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(y("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
+    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>Ng||e-this.warnedAt<Yr)return;this.
+    warnedAt=e;let s=Number((r/Yr).toFixed(1));this.context.log(y("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
+    context,r=Object.entries(Ei(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(y("error",{},`the server rejected the new certificate: ${o.message}`))};
+    this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,Mi)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
+    nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:bi(r.
+    dataDir);e(i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
+    r=n&&await Ri(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&J(r.reply)?Tr(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
+    endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await Be(s,["PING"],Mi,me)).kind!=="untrusted"}async askSentinel(e){
+    let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([Ri(n,["SENTINEL","MASTER",this.context.settings.masterName]),
+    Ri(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=$e(
+    r.reply).master,a=zc(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
+    tls?.dir??"";return Object.values(Y).map(n=>{let r=(0,Qc.statSync)((0,Jc.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function Ri(t,e){
+    return new Promise(n=>t.ask(e,n,Mi))}var Di=require("node:fs/promises"),Ct=require("node:path");function el(t,e){let n=Zc(t),r=Zc(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function tl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Zc(t){return t.split("-",1).join().split(".").map(Number)}var Cg={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
+    function Lg(t){return Cg[t]}function Dg(t,e,n){let r=Lg(t);return!r||r.engine===e&&el(n,r.version)}function nl(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>Dg(i,e,n));return r.filter(s).join(`
+    `)}var Ot=require("node:path"),Fg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,Ot.join)(t,Fg[e])}
+    function Nn(t){return(0,Ot.join)(t,"redis.repaired")}function Pt(t){return(0,Ot.join)(t,"redis.snapshots")}function Cn(t){return(0,Ot.join)(t,"redis.restart")}function Kr(t){
+    return(0,Ot.join)(t,"sentinel","addresses")}function Xr(t){return(0,Ot.join)(t,"redis.pid")}function h(t,e,n=jg){return{memory:t,orders:[],needs:n,why:e}}var jg={};function Ln({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
+    master===e&&!n.isOutdated,d=n.isOutdated||!n.isSynced||o==="shortened",c={maxEpoch:r,file:s,mayHaveLostWrites:d,repair:o,estimate:i};return n.isUnreadable?{...c,
+    epoch:0,isUnreadable:!0,mayHaveLostWrites:d||a}:a&&(o!=="shortened"||s?.epoch===t.epoch)?{...c,epoch:t.epoch,wasMaster:!0}:{...c,epoch:s?Math.min(s.epoch,r):1}}
+    function zr({replicationId:t,streamOffset:e}){return e===void 0?"":t}function Dn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
+    epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?void 0:
+    i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{
+    ...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?
+    i:a.position}function xi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!$g(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:rl(t.file,e.file)}function rl(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Fn(t,e)>=0&&(n||!e.hasGap)}function $g({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function sl(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function ol(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&xi(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    rl(r,o.file))}function Qr(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||
+    t.file!==void 0&&Fn(t.file,e.file)>=0}function Fn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Ie={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function jn(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Oi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function il({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Jt([t.membership,{proposed:n}])}}function $n({record:t,ballot:e}){return jn(t.promised,e)}function al({
+    ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function Pi(t,e){return e.filter(n=>n.position!==void 0&&jn(
+    n.ballot,t))}function dl(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=kn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
+    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&ol(t.position,s))return!0;let i=d=>r?d:sl(d),a=e.filter(({position:d})=>xi(
+    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>Pe(a,d))}function Tt({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
+    function cl(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Tt(t)||!Qr(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??Ii(d)??u,f=a.isForced||Bg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
+    0,lineage:p,forcedIn:f},g=ll(t,e,m);return g&&a.isForced?{...g,membership:{settled:{size:s,epoch:c},proposed:[]}}:g}function Bg({ordinal:t,record:e,ballot:n,peers:r},{
+    position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===
+    0||o!==t&&!a}function It({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
+    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function Ti(t,e){let n=It(t);return n&&n.master!==t.ordinal?ll(t,e,n):void 0}function ll(t,{
+    run:e,info:n,position:r},s){if(!$n(t)||n.role!=="replica")return;let o=Jt([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:zr(
+    n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function ul({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
+    term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&Pe([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:
+    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:Jt([n.membership,{settled:a,proposed:[]}])}}function pl(t,e,n){let r=Math.
+    max(e,...kn(hl(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function fl(t,e){let n=hl(t),r=Math.
+    max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Oi({...Ie,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{
+    ...Ie,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Ii(n)},membership:Jt([{proposed:i},...n.map(({membership:a})=>a)])}}function Bn({term:t},e){
+    return e===void 0||t.lineage===void 0||t.lineage===e}function ml({term:t},e){let n=e.find(s=>s.isLeading&&!Bn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
+    lineage===n.term.lineage).map(({ordinal:s})=>s);return Pe(r,n.size)}function hl(t){let e=Ii(t);return t.filter(n=>Bn(n,e))}function Ii(t){let e=({term:r})=>t.filter(
+    s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.
+    term.lineage}var en=1e3,Wn=400,Wg=2.5*en,Un="See the runbook 'Manual promotion'";function he({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Bn(r,e?.term.lineage)&&
+    n.push(r);return n}function z({agents:t,epochRecord:e,now:n},r,s=Wg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Bn(o.report,e?.term.lineage)?
+    o.report:void 0}function ee(t){return[...t.agents.keys()].flatMap(e=>z(t,e)??[])}function W({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
+    report.address}function Jr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:he(t).find(r=>r.address===e)?.ordinal}function ke(t){let e=t.at(-1);return t.length===
+    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var yl=6e4,Ug=400,Hg=1e3,Vg=1e4,Gg=13e3,Yg=500;function gl({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Hg,Math.floor(r/2))}function Zr({now:t,
+    busySince:e}){return e!==void 0&&t-e<Gg}function Sl(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=N(d,
+    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=qg(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
+    l!==void 0?yl:o.downAfter,f=r?Ug:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:g=-1/0}=e,v=m&&e.isConfirmed||
+    c.downAfter===f&&d.viewAt>=g,S=!v&&(!m||i-g>=Yg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:g},orders:S?[{do:"set-down-after",ms:f}]:[],
+    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function qg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<Vg?"busy":"unre\
+    sponsive",c=n?d:z(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=y("busy",{downAfterMs:yl,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
+    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var ki=1;function vl(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    `bind ${r}`,...Gr("redis",s,l),`dir ${Z(o)}`,`pidfile ${Z(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
+    user}`],...c.password===void 0?[]:[`masterauth ${Z(c.password)}`],"replica-priority 0",`replicaof ${a} ${ki}`].join(`
+    `)}
+    `}var bl=require("node:crypto");function El(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Gr("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${Z(t.dir)}`,
+    ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${Z(a.password)}`],`sentinel myid ${t.
+    sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
+    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${Z(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
+    configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
+    lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
+    `)}
+    `}function Rl(...t){return(0,bl.createHash)("sha1").update(t.join("/")).digest("hex")}function es(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    for(let s of(t??"").split(`
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=wl(a[0]):(i==="config-epoch"||i==="leader-epo\
+    ch")&&a[0]===e&&(r[i]=wl(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function wl(t){return t!==
+    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}function ts({tls:t,bind:e,local:n}){return t?.transition?n:e}function ns({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function rs(t,e,n){
+    let r=Vd(t,n),s=e?.resolver(xn(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Je(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
+    d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Ol=require("node:path");var Al="relay.json",Ml="/drain",xl="/heartbeat";var Kg=1e3,ss=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,Ol.join)(this.context.settings.runDir,Al);try{return U(r,n),this.written=n,1/0}catch(s){return this.context.log(y("error",{},
+    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+Kg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...j(
+    e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Pl(t){return t.podIps?[...new Set(
+    [t.local,...t.podIps])].join(" "):ts(t)}function Tl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var $l=require("node:crypto"),Li=require("node:path");var kt="redis-sentinel:agent:mark",Il="agent:confirm",Hn="agent:lease";var kl=require("node:fs"),Ge=require("node:fs/promises"),_t=require("node:path"),ye="appendonlydir",Ze="appendonly.aof.manifest",_l=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
+    Xg=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function os(t){let e=await(0,Ge.readFile)((0,_t.join)(t,Ze),"utf8").catch(()=>"");if(!e.endsWith(
     `
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=Jy.exec(s);if(!o)return;let i=(0,Ot.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Wr({base:t,increments:e}){
-    let n=(r,s)=>`file ${r} seq ${Xt(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Xt(t){return Number(Gc.exec(t??"")?.[1])}async function Yc(t){let e=(await(0,Fe.readdir)(
-    t)).filter(c=>Gc.test(c));e.sort((c,l)=>Xt(c)-Xt(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
-    1?r.slice(-1):r},o=await Br(t);if(!o)return{...s,fault:`${ct} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
-    ...s,fault:`${i} is missing, although ${ct} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Fe.stat)((0,Ot.join)(
-    t,a))).size>0?{...s,fault:`${ct} does not list ${a}`}:o}async function qc(t){return(await Br((0,Ot.join)(t,"redis",Ae)))?.base??""}async function zt(t,e,n){let r=await(0,Fe.open)(
-    t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var di=2**18;async function*je(t,{start:e,
-    end:n}){let r=await(0,Fe.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(di,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
-    o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function Ur(t){for(let{size:e}=await(0,Fe.stat)(
-    t);e>0;e-=di){let n=Math.max(0,e-di),r=await zt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function Kc(t){try{return(0,Vc.readdirSync)(
-    (0,Ot.join)(t,"redis",Ae)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var Qt=class{link;constructor(e,n){this.link=new oe({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Zy(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Zy(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
-    "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var eg=100,Hr=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Qt(Me(this.context,
-    o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function Me({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
-    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Ht(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Xc(t,{
-    canonical:e},n){return{info:{commands:()=>[["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Bt(r):void 0;if(!o)return!1;
-    let i=o.replicas.map(c=>({...c,address:e(c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...tg(String(r),n),keys:hr(String(r))}},d=Uc(a,t.info);return t.
-    info=a,t.infoAt=s,d?"same":!0}}}}function tg(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    `)){let o=Xg.exec(s);if(!o)return;let i=(0,_t.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function is({base:t,increments:e}){
+    let n=(r,s)=>`file ${r} seq ${tn(r)} type ${s}
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function tn(t){return Number(_l.exec(t??"")?.[1])}async function Nl(t){let e=(await(0,Ge.readdir)(
+    t)).filter(c=>_l.test(c));e.sort((c,l)=>tn(c)-tn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
+    1?r.slice(-1):r},o=await os(t);if(!o)return{...s,fault:`${Ze} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
+    ...s,fault:`${i} is missing, although ${Ze} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Ge.stat)((0,_t.join)(
+    t,a))).size>0?{...s,fault:`${Ze} does not list ${a}`}:o}async function Cl(t){return(await os((0,_t.join)(t,"redis",ye)))?.base??""}async function Nt(t,e,n){let r=await(0,Ge.open)(
+    t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var _i=2**18;async function*Ye(t,{start:e,
+    end:n}){let r=await(0,Ge.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(_i,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
+    o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function as(t){for(let{size:e}=await(0,Ge.stat)(
+    t);e>0;e-=_i){let n=Math.max(0,e-_i),r=await Nt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function Ll(t){try{return(0,kl.readdirSync)(
+    (0,_t.join)(t,"redis",ye)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var zg=100,ds=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Zt(_e(this.context,
+    o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function _e({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
+    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Qt(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Dl(t,{
+    canonical:e},n){return{info:{commands:()=>[["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Kt(r):void 0;if(!o)return!1;
+    let i=o.replicas.map(c=>({...c,address:e(c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Qg(String(r),n),keys:_r(String(r))}},d=qc(a,t.info);return t.
+    info=a,t.infoAt=s,d?"same":!0}}}}function Qg(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
-    aof_rewrite_in_progress:1`)&&Kc(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function zc({minReplicas:t},e){return{noReplyCommand:["PUBLISH",jc,"?"],commands:()=>[
-    ["WAIT",String(t),String(eg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function Vr(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var li="agent:local",ng="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",Zc="local-password",rg=3e3,Qc=["CLIENT","KILL","TYPE","normal","S\
-    KIPME","yes"];function el(t){let e=(0,Jc.randomBytes)(24).toString("hex");return U((0,ui.join)(t,Zc),e),`user ${li} on #${qe(e)} ${ng}`}function ci(t){return`re\
-    plica:epoch-${t}`}var Gr=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new oe({...Me(e,r,"role"),keys:{user:li,
-    get used(){return x((0,ui.join)(s,Zc))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
-    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[Qc]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",ci(this.lastTerm())];this.send(e.staysMaster?
-    [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),Qc]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
-    "ONE"]]:c],s)}else{let c=j(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",ci(e.epoch),"masterauth",c]]:[];this.send([...l,["R\
+    aof_rewrite_in_progress:1`)&&Ll(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Fl({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Il,"?"],commands:()=>[
+    ["WAIT",String(t),String(zg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function cs(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var Ci="agent:local",Jg="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",Bl="local-password",Zg=3e3,jl=["CLIENT","KILL","TYPE","normal","S\
+    KIPME","yes"];function Wl(t){let e=(0,$l.randomBytes)(24).toString("hex");return U((0,Li.join)(t,Bl),e),`user ${Ci} on #${je(e)} ${Jg}`}function Ni(t){return`re\
+    plica:epoch-${t}`}var ls=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new de({..._e(e,r,"role"),keys:{user:Ci,
+    get used(){return M((0,Li.join)(s,Bl))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
+    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[jl]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Ni(this.lastTerm())];this.send(e.staysMaster?
+    [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),jl]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
+    "ONE"]]:c],s)}else{let c=j(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",Ni(e.epoch),"masterauth",c]]:[];this.send([...l,["R\
     EPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=j(r,"replication",s.used),
     a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPLICAOF",this.context.
-    plan.me,String(oi)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,we(i,"replication")]),o=s.length>0?s.map(
-    i=>`#${qe(i)}`):["nopass"];return["ACL","SETUSER",ci(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",li,
-    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(Vr(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},rg)}};var Yr=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
-    setAside:e}){let n=this.redis.waitingRun;if(!n)return;let{settings:r,plan:s,passwords:o,accounts:i,tlsStore:a}=this.context,d=await this.prepareData(),c=await(0,pi.readFile)(
-    (0,Pt.join)(r.configDir,"redis.conf"),"utf8"),l=Ar(r.runDir);X(l);let u=bc({common:[Od(c,r.engine,xd(n.version)??""),...d].join(`
-    `),busyReplyMs:ec(s),bind:vc(r),port:r.redisPort,dir:(0,Pt.join)(r.dataDir,"redis"),pidFile:l,me:r.tls?In(r):s.me,authLines:[...i.lines("server",o,wc(r)),el(r.runDir)],
-    login:j(r,"replication",o.used),tls:a?.config});U((0,Pt.join)(r.runDir,"redis.conf"),u),this.serverStarted({token:n.token,aside:e===!0}),this.redis.order("start",
-    n.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&this.sentinel.
-    order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,
-    tlsStore:c}=this.context,l=(0,Pt.join)(s.dataDir,"sentinel"),u=Ac({common:await(0,pi.readFile)((0,Pt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Nr(s),port:s.
-    sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
+    plan.me,String(ki)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,Oe(i,"replication")]),o=s.length>0?s.map(
+    i=>`#${je(i)}`):["nopass"];return["ACL","SETUSER",Ni(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Ci,
+    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(cs(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},Zg)}};var us=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
+    setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
+    n),l=await(0,Di.readFile)((0,Ct.join)(s.configDir,"redis.conf"),"utf8"),u=Xr(s.runDir);X(u);let p=vl({common:[nl(l,s.engine,tl(r.version)??""),...c].join(`
+    `),busyReplyMs:gl(o),bind:Pl(s),port:s.redisPort,dir:(0,Ct.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?xn(s):o.me,authLines:[...a.lines("server",i,Tl(s)),Wl(s.runDir)],
+    login:j(s,"replication",i.used),tls:d?.config});U((0,Ct.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
+    order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&
+    this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
+    accounts:d,tlsStore:c}=this.context,l=(0,Ct.join)(s.dataDir,"sentinel"),u=El({common:await(0,Di.readFile)((0,Ct.join)(s.configDir,"sentinel.conf"),"utf8"),bind:ts(
+    s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
     authLines:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
-    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([ee((0,Pt.join)(l,"sentinel.conf"),u),ee(Rr(s.dataDir),sg(o.servers))]),Ed(s.runDir),this.sentinel.order(
-    "start",r.token)}};function sg(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var yi=require("node:path");var tl=require("node:http");var og=1e3;function nl(t){let e=AbortSignal.timeout(og);return new Promise(n=>{(0,tl.request)({...t,path:rc,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}var al=require("node:fs/promises");var qr={epoch:0,offset:0,bytes:1},Cn={epoch:0,offset:0,bytes:0};function Tt({data:t}){return t.there&&t.fault===void 0}function fi({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function Ln(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=fi(t);return!Tt(t)&&!s?void 0:{file:e.epoch>0?e:void 0,isOutdated:n,isSynced:t.
-    plan.syncsWrites,repair:r,isUnreadable:s}}function rl({offset:t}){return t>1}function Kr(t){let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
-    void 0&&e.hasStoppedAof===!0}var Xr=Buffer.from(`*3\r
+    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Q((0,Ct.join)(l,"sentinel.conf"),u),Q(Kr(s.dataDir),eS(o.servers))]),lc(s.runDir),this.sentinel.order(
+    "start",r.token)}};function eS(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var $i=require("node:path");var Ul=require("node:http");var tS=1e3;function Hl(t){let e=AbortSignal.timeout(tS);return new Promise(n=>{(0,Ul.request)({...t,path:Ml,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}var ql=require("node:fs/promises");var ps=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${xt.length}\r
-    ${xt}\r
-    `),ig=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,dl=Buffer.from(`*2\r
+    $${kt.length}\r
+    ${kt}\r
+    `),nS=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Kl=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),zr=Buffer.from(`*1\r
+    `),fs=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),ag=Buffer.from(`*1\r
+    `),rS=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),dg=Buffer.from(`*2\r
+    `),sS=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),sl=Buffer.from("#TS:"),Dn=Buffer.from(`\r
-    `),[cg,lg,ol,ug]=[42,36,48,57],il=32,pg=15,mi=2**20,hi=256,cl=Buffer.concat([dl,Buffer.from(`$1\r
+    `),Vl=Buffer.from("#TS:"),Vn=Buffer.from(`\r
+    `),[oS,iS,Gl,aS]=[42,36,48,57],Yl=32,dS=15,Fi=2**20,ji=256,Xl=Buffer.concat([Kl,Buffer.from(`$1\r
     0\r
-    `),zr]);function ll({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",xt,r],["DEL",xt],["EXEC"]]}async function Jt(t,e,n){
-    let{start:r}=e,s=Buffer.alloc(0);for await(let o of je(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
-    length}}var Zt=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
-    return this.mark?{...this.mark,bytes:this.bytes}:qr}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Jt(
-    e,{start:n,end:r},Xr);for(;s!==void 0&&!this.markAt(await zt(e,s,hi),0);)s=await Jt(e,{start:s+1,end:r},Xr);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
-    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,al.open)(
-    e,"r");try{let i=Buffer.alloc(mi),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min(mi,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
-    0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<mi?e.length:
-    e.length-hi,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
-    0;s&&this.startCommand(e,n,r);let o=s&&It(e,n,sl);if(!o&&e[n]!==(s?cg:lg))return this.stopAt(n);let i=n+(o?sl.length:1),a=i,d=0;for(let c=e[a]??0;c>=ol&&c<=ug;c=
-    e[++a]??0)d=10*d+c-ol;return a===i||a-i>pg||!It(e,a,Dn)?this.stopAt(a):(a+=Dn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
-    !0,a+d))}endValue(e,n,r){return It(e,n,Dn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+Dn.length),n+Dn.length):this.stopAt(n)}stopAt(e){
-    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):It(e,n,dl)||fg(e,n,dg)?this.
-    command="local":It(e,n,zr)?this.command="multi":this.command=It(e,n,ag)?"exec":"write"}markAt(e,n){if(!It(e,n,Xr))return;let r=ig.exec(e.toString("latin1",n+Xr.
-    length,n+hi));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
+    `),fs]);function zl({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",kt,r],["DEL",kt],["EXEC"]]}async function nn(t,e,n){
+    let{start:r}=e,s=Buffer.alloc(0);for await(let o of Ye(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
+    length}}var rn=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
+    return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await nn(
+    e,{start:n,end:r},ps);for(;s!==void 0&&!this.markAt(await Nt(e,s,ji),0);)s=await nn(e,{start:s+1,end:r},ps);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
+    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,ql.open)(
+    e,"r");try{let i=Buffer.alloc(Fi),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min(Fi,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
+    0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<Fi?e.length:
+    e.length-ji,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
+    0;s&&this.startCommand(e,n,r);let o=s&&Lt(e,n,Vl);if(!o&&e[n]!==(s?oS:iS))return this.stopAt(n);let i=n+(o?Vl.length:1),a=i,d=0;for(let c=e[a]??0;c>=Gl&&c<=aS;c=
+    e[++a]??0)d=10*d+c-Gl;return a===i||a-i>dS||!Lt(e,a,Vn)?this.stopAt(a):(a+=Vn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
+    !0,a+d))}endValue(e,n,r){return Lt(e,n,Vn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+Vn.length),n+Vn.length):this.stopAt(n)}stopAt(e){
+    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Lt(e,n,Kl)||cS(e,n,sS)?this.
+    command="local":Lt(e,n,fs)?this.command="multi":this.command=Lt(e,n,rS)?"exec":"write"}markAt(e,n){if(!Lt(e,n,ps))return;let r=nS.exec(e.toString("latin1",n+ps.
+    length,n+ji));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
     (this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),this.commit(e)}commit(e){this.isInTransaction||(this.mark=this.
-    nextMark,this.bytes=this.nextBytes,this.end=e)}};function It(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function fg(t,e,n){for(let r=0;r<
-    n.length;r++)if(((t[e+r]??0)|il)!==((n[r]??0)|il))return!1;return!0}function ul(t){return t.split(`
+    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Lt(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function cS(t,e,n){for(let r=0;r<
+    n.length;r++)if(((t[e+r]??0)|Yl)!==((n[r]??0)|Yl))return!1;return!0}function Ql(t){return t.split(`
     `).flatMap(e=>{let n=e.split(" "),r=i=>n.find(a=>a.startsWith(`${i}=`))?.slice(i.length+1)??"",s=r("name");return s.startsWith("sentinel-")&&s.endsWith("-cmd")&&
-    r("flags").includes("b")?r("id"):[]})}var ze=require("node:fs/promises"),Xe=require("node:path");var fl="dump.rdb",pl="appendonlydir";async function ml(t,e){let n=(0,Xe.join)(t,"redis");await(0,ze.link)((0,Xe.join)(n,fl),(0,Xe.join)(n,e)),await de(n)}async function hl(t,e){
-    let n=(0,Xe.join)(t,"redis"),r=await(0,ze.readdir)(n),s=r.includes(pl)?(0,Xe.join)(n,pl):n,o=s===n?r.filter(d=>d===fl):await(0,ze.readdir)(s);if(o.length===0)return;
-    let i=(0,Xe.join)(n,e);await(0,ze.mkdir)(i,{recursive:!0});let a=await(0,ze.readdir)(i);for(let d of o.filter(c=>!a.includes(c)&&!c.startsWith("temp-")))await(0,ze.link)(
-    (0,Xe.join)(s,d),(0,Xe.join)(i,d));return await de(i),await de(n),i}var vl=999,yl=2500,Qr=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    r("flags").includes("b")?r("id"):[]})}var tt=require("node:fs/promises"),et=require("node:path");var Zl="dump.rdb",Jl="appendonlydir";async function eu(t,e){let n=(0,et.join)(t,"redis");await(0,tt.link)((0,et.join)(n,Zl),(0,et.join)(n,e)),await ue(n)}async function tu(t,e){
+    let n=(0,et.join)(t,"redis"),r=await(0,tt.readdir)(n),s=r.includes(Jl)?(0,et.join)(n,Jl):n,o=s===n?r.filter(d=>d===Zl):await(0,tt.readdir)(s);if(o.length===0)return;
+    let i=(0,et.join)(n,e);await(0,tt.mkdir)(i,{recursive:!0});let a=await(0,tt.readdir)(i);for(let d of o.filter(c=>!a.includes(c)&&!c.startsWith("temp-")))await(0,tt.link)(
+    (0,et.join)(s,d),(0,et.join)(i,d));return await ue(i),await ue(n),i}var ou=999,nu=2500,ms=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
     n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
-    e,o,["PUBLISH",Nn,this.context.plan.me]),gl(e,n),Sl(e,vl,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    e,o,["PUBLISH",Hn,this.context.plan.me]),ru(e,n),su(e,ou,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
     r.connectedSince===void 0?r.abort():this.allowWrites(r,()=>this.term?this.spare.push(r):r.abort())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.connectedSince!==
-    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));gl(s,e+yl),this.allowWrites(s),this.release={link:s,at:r+e+yl}}takeSpare(){for(let e=this.
+    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));ru(s,e+nu),this.allowWrites(s),this.release={link:s,at:r+e+nu}}takeSpare(){for(let e=this.
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
-    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new oe(Me(this.context,this.context.settings.
-    local,"lease"))}allowWrites(e,n,r){Sl(e,this.context.plan.minReplicas,n,r)}};function gl(t,e){t.ask(["WAIT",String(vl),String(e)],()=>{})}function Sl(t,e,n,r){let s=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var wl=require("node:net"),mg=1e3,hg=["ECONNREFUSED","ECONNRESET"];function bl(t,e,n){let r=(0,wl.connect)({host:t,port:e});r.setTimeout(mg,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(hg.includes(s)?"done":"refused"))}var Fn=1e3,Jr=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
-    d;this.expire=c;this.lease=new Qr(e,i),this.markLink=new oe(Me(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;markLink;lease;writeQueue=Promise.
-    resolve();unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(
-    e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),
-    "set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>X((0,yi.join)(this.context.settings.
-    runDir,"promote"))),"release-hook":e=>this.attempt(e.do,()=>Ie((0,yi.join)(this.context.settings.runDir,"hand-over.done"),"")),"set-priority":({value:e})=>this.
-    sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,
-    n=>this.finish(e.number,n)),"read-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"faile\
-    d"))},"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"keep-files":({folder:e})=>this.enqueueWrite("keep-files",()=>this.
-    keepFiles(e)),"drop-clients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),"hold-lease":e=>this.lease.hold(e),"e\
-    nd-lease":({mayWrite:e})=>this.lease.end(e),probe:({machine:e,number:n})=>this.probe(e,n),"free-sentinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.
-    sendToLocal(["CLIENT","UNPAUSE"],e),mark:e=>this.mark(e),"ask-votes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.
-    sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.sentinels.announce(e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"reconnect-sentinel":()=>this.
-    sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not\
-     started`);await this.engines.startServer(e)}async setFact(e,n){e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){
-    try{await ml(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await hl(this.context.
-    settings.dataDir,e);n&&this.context.log(g("files-kept",{folder:n}))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,Vr(r)),Fn)}pause({
-    ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():nl({
-    host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.
-    context,{host:o}=r?.(e,s.sentinelPort)??{host:e};bl(o,s.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.
-    me);e?.ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of ul(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},Fn)},Fn)}mark(e){this.
-    markLink.ask(["PING"],()=>{for(let n of ll(e))this.markLink.ask(n,()=>{},Fn)},Fn)}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(
-    e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(g("error",{},`volume: ${e}: ${n.message}`))}};var Rl=require("node:crypto"),en=require("node:fs"),Al=require("node:fs/promises"),es=require("node:path"),ts=require("node:zlib");var Zr=512,jn=8,tn=class{path;file;constructor(e){this.path=(0,es.join)(e,"epoch")}read(){try{let e=(0,en.readFileSync)(this.path),n=e.subarray(jn,Zr);return El(
-    n).equals(e.subarray(0,jn))?JSON.parse((0,ts.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,ts.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
-    r=Buffer.alloc(Zr);if(n.copy(r,jn)<n.length)throw new Error("the record exceeds one sector");El(r.subarray(jn)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
-    file.write(r,0,Zr,0);if(s<Zr)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,Al.open)(this.path,en.constants.O_WRONLY|
-    en.constants.O_CREAT|en.constants.O_DSYNC,432);try{return await de((0,es.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function El(t){return(0,Rl.createHash)(
-    "sha256").update(t).digest().subarray(0,jn)}var Ml=1e3,xl=2e3,yg=0,gg="none",ns=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(yg,gg,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
-    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},xl)}}setDownAfter(e){let{
-    settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},Ml)}reconnect(){let{settings:e,
+    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new de(_e(this.context,this.context.settings.
+    local,"lease"))}allowWrites(e,n,r){su(e,this.context.plan.minReplicas,n,r)}};function ru(t,e){t.ask(["WAIT",String(ou),String(e)],()=>{})}function su(t,e,n,r){let s=[
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var iu=require("node:net"),lS=1e3,uS=["ECONNREFUSED","ECONNRESET"];function au(t,e,n){let r=(0,iu.connect)({host:t,port:e});r.setTimeout(lS,()=>r.destroy()),r.once(
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(uS.includes(s)?"done":"refused"))}var Gn=1e3,pS=["CONFIG","SET","appendonly","yes","replica-serve-stale-data","yes"],hs=class{constructor(e,n,r,s,o,i,a,d,c,l){this.context=e;this.servers=n;this.
+    sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.lease=new ms(e,i),this.markLink=new de(_e(
+    e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;markLink;lease;writeQueue=Promise.resolve();unwritten=new Set;execute(e){
+    this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
+    e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),"set-fact":({fact:e,holds:n})=>this.
+    enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>X((0,$i.join)(this.context.settings.runDir,"promote"))),"release-h\
+    ook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>Fe((0,$i.join)(this.context.settings.runDir,
+    "hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(pS)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","repl\
+    ica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,n=>this.finish(e.number,n)),"rea\
+    d-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
+    enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"keep-files":({folder:e})=>this.enqueueWrite("keep-files",()=>this.keepFiles(e)),"drop-clients":()=>this.sendToLocal(
+    ["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),"hold-lease":e=>this.lease.hold(e),"end-lease":({mayWrite:e})=>this.lease.end(e),probe:({
+    machine:e,number:n})=>this.probe(e,n),"free-sentinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.sendToLocal(["CLIENT","UNPAUSE"],e),mark:e=>this.
+    mark(e),"ask-votes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.
+    sentinels.announce(e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.
+    unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async setFact(e,n){
+    e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await eu(this.context.settings.dataDir,e),this.
+    results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await tu(this.context.settings.dataDir,e);n&&this.context.log(y("f\
+    iles-kept",{folder:n}))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,cs(r)),Gn)}pause({ms:e,drains:n,number:r}){let{local:s,
+    gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():Hl({host:s,port:o}).then(i)}finish(e,n){this.
+    expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r?.(e,s.sentinelPort)??{
+    host:e};au(o,s.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","norm\
+    al"],n=>{if(n.kind==="reply")for(let r of Ql(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},Gn)},Gn)}mark(e){this.markLink.ask(["PING"],()=>{for(let n of zl(
+    e))this.markLink.ask(n,()=>{},Gn)},Gn)}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(
+    e,r)}}failed(e,n){this.context.log(y("error",{},`volume: ${e}: ${n.message}`))}};var op=require("node:fs"),Ts=require("node:path");var du={epoch:0,offset:0,bytes:1},Yn={epoch:0,offset:0,bytes:0};function nt({data:t}){return t.there&&t.fault===void 0}function Bi({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function qn(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Bi(t);if(!nt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function cu({offset:t}){return t>1}function rt(t){
+    let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var Wi=require("node:fs"),sn=require("node:fs/promises"),ys=require("node:path"),Ui=require("node:timers/promises"),lu=require("node:zlib");var Kn="checksums.json",fS=100,mS=6e4,hS=1e3;function Hi(t){return Mn(M((0,ys.join)(t,Kn)))??{}}async function Vi(t,e,n=0){let r=n;for await(let s of Ye(t,e))r=
+    (0,lu.crc32)(s,r);return r}async function uu(t,e){let n=Hi(t);for(;!e.aborted;){let r=gS(t,e);n=await yS(t,n).catch(()=>n),await Promise.all([r,(0,Ui.setTimeout)(
+    fS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function yS(t,e){let n={},r=!1;for(let o of(await os(t))?.increments??[]){let i=(0,ys.join)(t,o),a=e[o]??{size:0,
+    crc:0},{size:d}=await(0,sn.stat)(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Vi(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,sn.open)((0,ys.join)(
+    t,Kn),Wi.constants.O_WRONLY|Wi.constants.O_CREAT,432);try{await s.writeFile(ct(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function gS(t,e){
+    let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,mS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,sn.watch)(t,
+    {signal:o,persistent:!1}))if(i!==Kn)break}catch{await(0,Ui.setTimeout)(hS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",
+    r)}var Ne=require("node:fs"),gs=require("node:path");var Xn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,gs.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
+    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${fu(`${this.pathPrefix}.waiting`)} ${fu(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=pu(`${this.pathPrefix}.waiting`),this.running=pu(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Ne.openSync)(`${this.pathPrefix}.orders`,Ne.constants.
+    O_RDWR|Ne.constants.O_NONBLOCK);try{(0,Ne.writeSync)(r,`${e} ${n}
+    `)}finally{(0,Ne.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
+    this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,gs.basename)(this.running):void 0;n===this.process.state&&r===this.process.
+    run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function pu(t){let[e,n=""]=(M(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}function fu(t){let e=(0,Ne.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Tu=require("node:crypto"),Iu=require("node:http"),ku=require("node:path");var mu=["active","standby","demoted","fenced"];function Gi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function hu(t,e){
+    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function qe(t){let e=t.flatMap(n=>n?.writer??[]);
+    return e.find(n=>e.every(r=>Gi(n,r)>=0))}function yu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function gu(t){let{version:e,role:n,term:r,
+    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function mt(t){return t?.pair!==
+    void 0}function SS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Yi(t){return t&&t.role!=="active"&&SS(t)?t.migration?.external:void 0}var on="/incarnation",Ss="x-signature",zn=8192,vs=["new","receiving","promoting","active"],ws="A restore is replacing the topology's data. If it was interrupted\
+    , run 'cdkrs restore' again.";function H(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
+    "active"||s!==void 0&&Gi(r,s)<=0}var Su="The nonce is stale: another order was accepted, or the agent has restarted.";var wu=require("node:events"),bu=require("node:http");function vu(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var vS=128,bs=5e3,wS=15e3,bS=8192,ES=/^(::ffff:)?127\.|^::1$/;async function Eu(t){let e={maxHeaderSize:bS,connectionsCheckingInterval:2*bs},n=(0,bu.createServer)(
+    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=RS(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Dt(s,a)});return vu(n,vS,r=>r.timeout===0),
+    n.headersTimeout=bs,n.requestTimeout=bs,n.timeout=bs,await(0,wu.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function RS({get:t,
+    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(wS),e[r.path]?.(r);if(s==="POST"&&n)return ES.
+    test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
+    let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Dt(t,{status:e,body:n,contentType:r}){
+    t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
+    `)?n:`${n}
+    `)}function Es(t){return{status:t===void 0?200:503,body:t??"ok"}}function Ru(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function Rs(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function As(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var st=/^[\w-]{1,64}$/,AS=/^[\w.:-]{1,253}$/,Au=/^replaced-\w{1,32}\.rdb$/,MS=["loading","complete","failed"],Mu=1e8,xS=2*zn+1024;async function an(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xS)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    parse(n)}}function xu(t){let e=ot(t),n={id:K(e,"id",st),nonce:K(e,"nonce")},r=Qn(e,"order",["attach","record","promote","writer","allow-start","restore","replac\
+    e"]);if(r==="writer")return{...n,order:r,writer:Ki(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:K(e,"source"),
+    keys:le(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:K(e,"file",Au);return{...n,order:r,keys:le(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,
+    load:Pu(e.load)};if(r==="promote")return{...n,order:r,offset:le(e,"offset",0)};let s={host:K(e,"host",AS),port:le(e,"port",1,65535)};return{...n,order:r,...s,source:K(
+    e,"source"),discard:e.discard===!0}}function qi(t){let e=ot(t);return{phase:Qn(e,"phase",vs),...e.id!==void 0&&{id:K(e,"id",st)},...e.load!==void 0&&{load:Pu(e.
+    load)},...e.promotedOffset!==void 0&&{promotedOffset:le(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:le(e,"promotedIn",0)},...e.hasReceived===!0&&
+    {hasReceived:!0},...e.writer!==void 0&&{writer:Ki(e.writer)}}}function Ou(t){return{...qi(t),version:1,nonce:K(ot(t),"nonce",st)}}function Pu(t){let e=ot(t);return{
+    source:K(e,"source"),state:Qn(e,"state",MS),...e.problem!==void 0&&{problem:K(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:K(e,"verifiedIn",st)},...e.replaces!==
+    void 0&&{replaces:OS(e.replaces)}}}function OS(t){let e=ot(t),n=e.dump===void 0?void 0:ot(e.dump);return{id:K(e,"id",st),epoch:le(e,"epoch",0),...e.keys!==void 0&&
+    {keys:le(e,"keys",0)},...n&&{dump:{server:le(n,"server",0),file:K(n,"file",Au)}},...e.writer!==void 0&&{writer:Ki(e.writer)},...e.missed!==void 0&&{missed:PS(e.
+    missed)}}}function PS(t){let e=ot(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list ordinals");return{servers:n,
+    epoch:le(e,"epoch",0)}}function Ki(t){let e=ot(t);return{version:le(e,"version",1),role:Qn(e,"role",mu),term:le(e,"term",0,Mu),...e.pair!==void 0&&{pair:K(e,"pa\
+    ir",st)},...e.migration!==void 0&&{migration:TS(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:K(e,"follows",st)},...e.verifiedIn!==
+    void 0&&{verifiedIn:K(e,"verifiedIn",st)},...e.syncedAt!==void 0&&{syncedAt:le(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function TS(t){let e=ot(t);return{
+    direction:Qn(e,"direction",["from","to"]),external:K(e,"external"),id:K(e,"id",st),startTerm:le(e,"startTerm",0,Mu),...e.origin!==void 0&&{origin:K(e,"origin")}}}
+    function ot(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function K(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(
+    r))return r;throw new Error(`'${e}' is missing or invalid`)}function Qn(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be \
+    one of ${n.join(", ")}`)}function le(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(
+    `'${e}' must be an integer from ${n} to ${r}`)}var IS=3e3,kS=1e3;function ht(t){let e=Xi(t);try{let n=ei(e);return n&&qi(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
+    k 'A damaged state file'.`)}}async function _u(t,e){let n=Xi(t);await bd(n).catch(()=>!1)&&e(y("state-repaired",{files:n}))}function Xi(t){return(0,ku.join)(t,"\
+    incarnation.json")}var Ms=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
+    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=ht(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
+    return(0,Tu.randomBytes)(8).toString("hex")}save(e,n){let r=Xi(this.context.settings.dataDir),s=ct(e);this.enqueue(()=>Zo(r,e).then(()=>n(!0),o=>{this.context.log(
+    y("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),kS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
+    let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?on:`${on}?after=${n}`,a=AbortSignal.timeout(IS),d=await As((0,Iu.request)({host:o,
+    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return Ou((await an(d)).value);d.resume()}};var Du=require("node:fs"),xs=require("node:fs/promises"),Jn=require("node:path");var Nu=require("node:net");var Cu={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Lu(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    let l=Ae(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Ae(d))??a);return{
+    isFormer:a=>i.has(a),canonical:a=>s.get(Ae(a))??a,like:(a,d)=>a!==void 0&&(0,Nu.isIP)(a)===0?o.get(d)??d:d}}function Fu(t,e,n,{canonical:r}=Cu){let s=(0,Jn.join)(t,"sentinel"),{master:o,...i}=es(M((0,Jn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:_S(o,
+    M(Kr(t)),n,r),...i,hadData:(0,Du.existsSync)(Ve(t,"had-data"))}}function _S(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function ju(t){let e=(0,Jn.join)(t,"sentinel");for(let n of await(0,xs.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,xs.rm)((0,Jn.join)(e,n),{force:!0})}var $u=require("node:path");var Os=class{path;text;constructor(e){this.path=(0,$u.join)(e,"agent.json"),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(U(this.path,n),this.text=n)}};var ve=require("node:fs"),k=require("node:fs/promises"),V=require("node:path");var Ps=require("node:fs"),dn=require("node:fs/promises"),Ft=require("node:path");var Wu=require("node:fs/promises"),Uu=require("node:path");var NS=Buffer.from(`\r
+    $`);async function Hu(t,e,n){let r=Hi(t),s=new rn(n),o=[],i;for(let c of e){let l=await CS(s,t,c,r[c]),u=l.end>0?o.find(Bu):void 0;u&&(i??=`${u.name} is truncat\
+    ed, although ${c} has later writes`),l.hasGap&&(i??=`${c} is corrupt after byte ${l.readable[0]?.end} of ${l.size}`),l.isAltered&&(i??=`${c} does not match its \
+    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(Bu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function Bu({end:t,
+    size:e,lostBytes:n}){return t<e||n>0}async function CS(t,e,n,r={size:0,crc:0}){let s=(0,Uu.join)(e,n),{size:o}=await(0,Wu.stat)(s),i=await as(s),a=[],d=!1,c=0,l=i;
+    for(let m=0;m!==void 0;){let g=await t.scan(s,{start:m,end:i});if(c=g.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:g.lastCommand+1,end:i});
+    let v={start:g.invalidAt??i,end:i};m===void 0&&await nn(s,v,NS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Vi(s,{start:0,end:r.size})===r.crc,
+    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}function zi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=LS(t),[s,o,i]=["redis-ver","val\
+    key-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function LS(t){
+    let e=new Map;for(let n=9;t[n]===250;){let r=Vu(t,n+1),s=r&&Vu(t,r.end);if(!s)break;e.set(r.text,s.text),n=s.end}return e}function Vu(t,e){let n=t[e];if(n===void 0)
+    return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-192];if(!(r===void 0||e+r>=t.length))return{text:String(t.readIntLE(e+1,r)),
+    end:e+1+r}}function Gu(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?
+    "Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var DS=80;function FS({engine:t,major:e,minor:n}){return t==="valkey"?11:
+    e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Yu(t,e,n){if(jS(e,n))return;let r=e.writer??"another engine";return`${t}\
+     was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the ma\
+    ster`}function jS({magic:t,version:e},n){return t==="REDIS"?e<=FS(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=DS}var se="dump.rdb",$S=255,BS=9;async function Zn(t){let[e,n]=[(0,Ft.join)(t,"redis",ye),(0,Ft.join)(t,"redis",se)],r=(0,Ps.existsSync)(n)?{format:"snapshot",path:n}:
+    void 0;return r&&(0,Ps.existsSync)(Pt(t))?r:((0,Ps.existsSync)(e)?await(0,dn.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function jt({
+    format:t,path:e},n,r){if(t==="snapshot"){let l={...du,offset:zi(await Nt(e,0,512))?.offset??0};return{base:e,increments:[],position:l,...await qu(e,n)}}let s=await Nl(
+    e),o=s.base&&(0,Ft.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await Hu(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
+    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await qu(o,n)}}async function qu(t,e){let n=(0,Ft.basename)(t),{size:r}=await(0,dn.stat)(
+    t);if(r===0)return{fault:`${n} is empty`};let s=zi(await Nt(t,0,512));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=Gu(e),i=o&&Yu(n,
+    s,o);if(i)return{fault:i,foreign:!0};let[a]=await Nt(t,Math.max(0,r-BS),1);return a===$S?{}:{fault:`${n} is truncated`}}async function cn({format:t,path:e}){let n=t===
+    "snapshot"?[""]:(await(0,dn.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let{size:o,mtimeMs:i}=await(0,dn.stat)((0,Ft.join)(e,
+    s));r.push(`${s}:${o}:${Math.floor(i)}`)}return r.join(" ")}var Xu=require("node:fs"),Qi=require("node:path");async function zu(t,e){await ep(t,{position:e,files:await tp(t)})}function Qu(t,e){return ep(t,{reason:e})}async function Ju(t){(0,Xu.existsSync)(Cn(t))&&await De(
+    Cn(t),!1)}async function Zu(t,e){let{position:n,files:r,reason:s}=Mn(M(Cn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await tp(t).catch(()=>""))return{whyNoSnapshot:"\
+    the data files have changed since the server stopped"};let{fault:o}=await jt(np(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the\
+     snapshot"}}function ep(t,e){return Q(Cn(t),ct(e))}async function tp(t){let e=await cn({format:"append-only",path:(0,Qi.join)(t,"redis",ye)});return`${await cn(
+    np(t))} ${e}`}function np(t){return{format:"snapshot",path:(0,Qi.join)(t,"redis",se)}}var WS=65536,US=/^temp-.*\.(rdb|aof|manifest)$/,HS=8*2**20,Ji=`${ye}.salvaged`,rp=`${se}.superseded`,er="appendonly.aof.1.base.rdb",tr="appendonly.aof.1.incr.ao\
+    f",yt=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,V.join)(e,"redis"),this.aofDir=(0,V.join)(this.
+    dir,ye)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Zi(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
+    ...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||s.base===(0,V.join)(
+    this.dir,se))return o;let d=s.base&&!i?(await(0,k.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=HS||void 0;return{...o,data:{...o.data,isLarge:c,
+    ...await Zu(this.dataDir,e)}}}async read(e,n,r){let s=(0,V.join)(this.aofDir,Ze);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
+    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Ju(this.dataDir);let r=(0,V.join)(this.dir,Ji),s=(0,ve.existsSync)(r),o=await Zn(this.dataDir);
+    o?.format!=="append-only"&&await(0,k.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await cn(o)===this.inspected,a=e.there&&e.fault===void 0;
+    o&&(s||i)?await this.setAside(o,e.there):o?.format==="snapshot"&&!this.snapshots&&a&&await this.convertSnapshot(o.path),s&&(await(0,k.rename)(r,this.aofDir),await ue(
+    this.dir),this.log(y("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,ve.existsSync)(this.aofDir),c=Pt(this.dataDir);(0,ve.existsSync)(c)===d&&await De(
+    c,!d);let l=(0,V.join)(this.dir,se);return n&&!s?((n==="nothing"||!e.snapshot)&&await(0,k.rm)(l,{force:!0}),["appendonly no","replica-serve-stale-data no"]):this.
+    isConverting?((0,ve.existsSync)(l)&&await(0,k.rename)(l,(0,V.join)(this.dir,rp)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,ve.existsSync)(
+    Pt(this.dataDir))&&(0,ve.existsSync)(this.aofDir)}get hasSnapshot(){return(0,ve.existsSync)((0,V.join)(this.dir,se))}async finishConversion(){await ue(this.dir),
+    await De(Pt(this.dataDir),!0);for(let e of[ye,rp])await(0,k.rm)((0,V.join)(this.dir,e),{recursive:!0,force:!0});this.log(y("data-converted",{from:ye,to:se}))}damagedSource(){
+    return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,V.join)(this.dir,`${se}.damaged`)}].find(({path:n})=>(0,ve.existsSync)(n))}async restoreSetAside(){
+    let e=this.damagedSource();if(!e||!(0,ve.existsSync)(Ve(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,k.rm)(this.aofDir,
+    {recursive:!0,force:!0}),await(0,k.rename)(e.path,n),await ue(this.dir),n}stageSalvaged(e){return this.createAtomically((0,V.join)(this.dir,Ji),e)}async check(e,n,r){
+    let s=(0,ve.existsSync)(Ve(this.dataDir,"incomplete")),o=this.persistent?await Zn(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Yn,...await this.checkSetAside(
+    r)},fingerprint:""};let i=await cn(o),a=await jt(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
+     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(Ve(this.dataDir,"outdated")):void 0,f=tn(a.base&&(0,V.basename)(a.base))>
+    tn(p),m=p!==void 0&&!f?!0:void 0,g=f||!s,v=g?a.position:Yn,S=this.repairOf(o,a);return{data:{there:g,position:v,outdated:m,repair:S,fault:u,foreign:l,...!g&&await this.
+    checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await jt(n,"",e)).position}:
+    {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!(0,ve.existsSync)(Pt(this.dataDir)))return"shortened";let r=M(Nn(this.dataDir));return r===
+    void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(Nn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&
+    i===0)continue;let a=(0,V.join)(this.aofDir,r),d=o<s?(0,V.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await Q(d,Ye(a,{start:o,end:s})),await De((0,V.join)(this.
+    aofDir,Kn),!1);let c=await(0,k.open)(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(y("data-repaired",{files:r,removedBytes:s-o,
+    keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[ye,se])await(0,k.rm)((0,V.join)(this.dir,`${s}.${r}`),{recursive:!0,
+    force:!0});await(0,k.rename)(e,`${e}.${r}`),await(0,k.rm)(Ve(this.dataDir,"outdated"),{force:!0}),this.log(y("data-moved-aside",{files:`${e}.${r}`,reason:"unrea\
+    dable"}))}async convertSnapshot(e){await De(Ve(this.dataDir,"outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,k.link)(e,(0,V.join)(n,er)),
+    await Q((0,V.join)(n,tr),""),await Q((0,V.join)(n,Ze),is({base:er,increments:[tr]}))}),await(0,k.rm)(e),this.log(y("data-converted",{from:se,to:ye}))}async createAtomically(e,n){
+    let r=(0,V.join)(this.dir,`temp-${process.pid}.aof`);try{await(0,k.mkdir)(r,{mode:448}),await n(r),await(0,k.rm)(e,{recursive:!0,force:!0}),await(0,k.rename)(r,
+    e),await ue(this.dir)}finally{await(0,k.rm)(r,{recursive:!0,force:!0})}}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await(0,k.readdir)(
+    n).catch(()=>[])){let s=r===Ji||!this.persistent&&n===this.dir&&r===se;if(!US.test(r)&&!s)continue;let o=(0,V.join)(n,r),{size:i}=await(0,k.stat)(o);await(0,k.rm)(
+    o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(y("temp-files-removed",{files:e.join(",")}))}};async function Zi(t){let e=(0,V.join)(t,".ro\
+    om");try{await(0,k.mkdir)(t,{recursive:!0,mode:448}),await(0,k.writeFile)(e,Buffer.alloc(WS))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
+    tten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`)}finally{await(0,k.rm)(
+    e,{force:!0}).catch(()=>{})}}var VS=5e3,sp="start",ip=128,GS=[4,6,7,8,11].map(t=>ip+t),Is=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
+    s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new yt(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Xn(d,"redis",a.now(),c=>this.prepareServer(
+    c),o),this.sentinel=new Xn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Os(d),this.saved=this.
+    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Yn};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
+    this.recorder={stop:s,done:uu(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,ht(this.context.
+    settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
+    let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
+    this.redis.runningToken}loadState(){let{durable:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
+    sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
+    let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
+    me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
+    !0&&s.token===o;a&&this.waiting.clear(sp);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.write({...r,durable:e,
+    server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
+    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;X((0,Ts.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
+    recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){X((0,Ts.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before \
+    it was ready. See the log of the redis container`;this.waiting.set(sp,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
+    let o=this.failedToLoad(s);o!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:
+    {status:i},d=ht(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),
+    c.fault!==void 0&&r(y("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||
+    n.loaded?void 0:e.status>0&&e.status<ip||GS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,op.existsSync)(Xr(this.context.
+    settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=e?.data.there?await this.volume.restoreSetAside():
+    void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(y("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={blameless:!0,
+    failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.retryUntilSuccess(
+    "sentinel",async()=>{await Zi((0,Ts.join)(e,"sentinel")),await ju(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Rr(n,{delayMs:VS,
+    onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return Fu(e.dataDir,
+    e.masterName,n.servers,r)}};var dp=1e4,YS=1e3,qS=2,KS=10,XS=5,zS=5e3;function ta(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function cp(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return QS(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?up(i,s,r.value,"a new password"):r.value===o?JS(t,i,o,n):ZS(t,i,n)}function QS(t,e){if(t.ignored===e)return pp(t,"the Secret cannot be used");let n=[
+    y("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function JS(t,e,n,r){
+    let{orders:s,log:o,memory:i}=lp(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
+    return ap(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+dp)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=qS*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:ap(t,f,n,o,"all members accept the new password")}function ZS(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:lp(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?pp(o.memory,"the Secret was changed back"):{...o,...ea(t)}:ev(t,o,n)}function ev(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%KS===
+    XS)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...ea(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=zS;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(y("sentinel-reconnects",{reason:"new-password-accepted"})));let g=p&&!u&&!o.seesDown&&d.polls*YS>a+dp,v=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:ea(t);return{memory:{...d,settled:g,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
+    function ea({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function lp(t,e,n){
+    let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
+    o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?y("password-changed",{acceptedBy:i}):y("password-used",{by:i})),{orders:r,
+    log:s,memory:{...o,isLogged:!0}}}function ap(t,e,n,r,s){return{...up(e,n,t.used,s),log:r}}function up({surveyedAt:t},e,n,r){return{memory:{...ta(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function pp(t,e){return{memory:t,orders:[],why:e}}var tv=1e3,nv=4,ks=class{constructor(e,n=cp){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ta();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new B(
+    tv);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
+    {ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<nv;u++){let{used:p,accepted:f}=n.active,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,
+    survey:s},{memory:g,orders:v,log:S=[],why:E,isStable:w}=this.decide(m,this.memory,l),P=this.memory;this.memory=g,this.status={state:w?"stable":"rotating",text:E};
+    for(let $ of S)n.log($);let G=v.find($=>$.do==="activate");if(!G){for(let $ of v)this.execute($);return}if(!n.activate(G.used,G.accepted)){this.memory=P;return}
+    this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
+    vey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(
+    e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.
+    now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent",
+    "refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
+    {masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
+    seesDown:!1})})}};var na=1e3;function fp({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var _s=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
+    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new ks(this);get of(){return{all:"the topology",servers:"\
+    the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
+    plan}get secret(){return pe(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){let{hasServer:e,
+    hasSentinel:n}=this.plan;return[...e&&this.rotated.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}log(e){this.context.
+    log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be \
+    written, so the previous password stays in use`;return this.log(y("error",{},s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=this.
+    linkOf(e),o=this.commands(e,n);if(!s||o.length===0){r(s!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===o.length&&r(i.every(c=>c==="reply"))};for(let d of o)
+    s.ask(d,a,na)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>j(r,f,i).password??"",c=[`>${i}`,...a===
+    void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&
+    p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),
+    o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),p}linkOf(e){let{plan:n}=this.context;return e==="server"?this.transport.servers.
+    link(n.me):this.transport.sentinels.link(n.nearest)}askAll(e,n){let{plan:r,settings:s}=this.context,{of:o}=this.rotated,i=this.seen.get(r.nearest)?.view?.master,
+    a=o==="sentinels"?[]:r.servers,d=o==="servers"?[]:r.sentinels,c=async(u,p,f)=>({who:`${u}:${p}`,kind:await this.ping(u,p,e),isMaster:f}),l=[...a.map(u=>c(u,s.redisPort,
+    u===i)),...d.map(u=>c(u,s.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.context,o=this.seen.get(r.nearest)?.view?.master;
+    o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...j(s,"ag\
+    ent",r)};return(await Be(i,["PING"],na,me)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.
+    context.settings,s=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),na)}),o=[s("MASTER",i=>[$e(i).
+    master]),s("REPLICAS",Xt),s("SENTINELS",Nr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var hp=require("node:crypto"),ln=require("node:fs"),yp=require("node:fs/promises"),Cs=require("node:path"),Ls=require("node:zlib");var Ns=512,nr=8,un=class{path;file;constructor(e){this.path=(0,Cs.join)(e,"epoch")}read(){try{let e=(0,ln.readFileSync)(this.path),n=e.subarray(nr,Ns);return mp(
+    n).equals(e.subarray(0,nr))?JSON.parse((0,Ls.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,Ls.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
+    r=Buffer.alloc(Ns);if(n.copy(r,nr)<n.length)throw new Error("the record exceeds one sector");mp(r.subarray(nr)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
+    file.write(r,0,Ns,0);if(s<Ns)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,yp.open)(this.path,ln.constants.O_WRONLY|
+    ln.constants.O_CREAT|ln.constants.O_DSYNC,432);try{return await ue((0,Cs.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function mp(t){return(0,hp.createHash)(
+    "sha256").update(t).digest().subarray(0,nr)}var Fs=require("node:fs/promises"),ra=require("node:path");var rv=1e3,gp=2**20,Sp="the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod",Ds=class{constructor(e,n,r){
+    this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;
+    if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&r(y("snapshot-skipped",{},o)),await Qu(n.dataDir,o??Sp)}async finish(){
+    let{settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(this.requested.token))return n(y("snapshot-skipped",{},Sp));await zu(e.
+    dataDir,this.requested.position),n(y("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory","replication"]);if(n.kind!=="reply")return`IN\
+    FO failed: ${xe(n)}`;let r=Me(String(n.reply)),s=(0,ra.join)(this.context.settings.dataDir,"redis");await(0,Fs.rm)((0,ra.join)(s,se),{force:!0});let{bavail:o,bsize:i}=await(0,Fs.statfs)(
+    s),[a,d]=[Number(r.get("used_memory"))/gp,o*i/gp];if(d<a)return`a snapshot needs up to ${Math.ceil(a)} MiB, but the volume has ${Math.floor(d)} MiB free. Enlarg\
+    e the volume`;let c=await this.send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(c.kind!=="reply")return`CONFIG SET failed: ${xe(c)}`;let l={replicationId:r.
+    get("master_replid")??"",offset:Number(r.get("master_repl_offset"))};this.requested={token:e,position:l}}send(e){let n=this.servers.link(this.context.plan.me);return new Promise(
+    r=>n?n.ask(e,r,rv):r({kind:"silent",afterMs:0}))}};var vp=6380,wp=6381;var bp=1e3,Ep=2e3,sv=0,ov="none",js=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(sv,ov,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},Ep)}}setDownAfter(e){let{
+    settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},bp)}reconnect(){let{settings:e,
     plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>j(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","\
-    SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},Ml)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
-    sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(a).port||s.redisPort,u=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",
-    c,String(l),String(e),n],p=f=>{let[,m,y]=f.kind==="reply"&&Z(f.reply)?f.reply:[],v=this.seen.get(a);v&&typeof m=="string"&&(v.vote={order:r,leader:m,epoch:Number(
-    y)}),i()};this.send(a,u,p,xl)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.
-    reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var is=require("node:fs"),Un=require("node:fs/promises"),Wn=require("node:path");var rs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Ol(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
-    return r}function Qe(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
-     ${e[n]}`}function gi(t){return`${Math.round(t*100)}%`}function Si({usedMemory:t,maxmemory:e}){return e===0?Qe(t):`${Qe(t)} of ${Qe(e)} (${gi(t/e)})`}var vi=900,wi=1e3,Pl=60,kl=.9,Sg=.15,vg=4*2**20,wg=14,bg={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["VolumeFil\
-    ling","AppendOnlyFails","SnapshotsFail"],summary:"has a full volume",description:"The volume of a server is full. The server rejects writes with MISCONF, or exi\
-    ts.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=vg?void 0:{reason:"NoSpace",message:`The volume is full: ${Qe(
-    t.available)} of ${Qe(t.size)} are free.`}}},MemoryFull:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["MemoryNearLimit"],summary:"r\
-    ejects writes, because its memory is full",description:"The master has reached maxmemory, and rejects writes with OOM.",fix:"Raise `memory`, delete keys, or all\
-    ow eviction with `maxmemoryPolicy`. For details, run cdkrs diagnose",evaluate({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.
-    secondsSince;if(!(n<Pl&&Tl(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${Si(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
-    .`;return r>=Pl?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
+    SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},bp)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
+    sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=u=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(u),String(e),n],f=m=>{let[,g,v]=m.
+    kind==="reply"&&J(m.reply)?m.reply:[];if(g==="*"&&u===vp)return l(s.redisPort);let S=this.seen.get(a);S&&typeof g=="string"&&(S.vote={order:r,leader:g,epoch:Number(
+    v)}),i()};this.send(a,p,f,Ep)};l(this.sentinels.reportedBy(a).port||s.redisPort)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,
+    plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],
+    s],c,a.like(d,r),l,s].join(",")}};var Us=require("node:fs"),ir=require("node:fs/promises"),or=require("node:path");var $s=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Rp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    return r}function Ce(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
+     ${e[n]}`}function sa(t){return`${Math.round(t*100)}%`}function oa({usedMemory:t,maxmemory:e}){return e===0?Ce(t):`${Ce(t)} of ${Ce(e)} (${sa(t/e)})`}var ia=900,aa=1e3,Ap=60,Op=.9,iv=.15,av=.05,dv=4*2**20,cv=14,lv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
+    lumeFilling","AppendOnlyFails","SnapshotsFail"],summary:"has a full volume",description:"The volume of a server is full. The server rejects writes with MISCONF,\
+     or exits.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=dv?void 0:{reason:"NoSpace",message:`The volume is\
+     full: ${Ce(t.available)} of ${Ce(t.size)} are free.`}}},MemoryFull:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["MemoryNearLimit"],
+    summary:"rejects writes, because its memory is full",description:"The master has reached maxmemory, and rejects writes with OOM.",fix:"Raise `memory`, delete ke\
+    ys, or allow eviction with `maxmemoryPolicy`. For details, run cdkrs diagnose",evaluate({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.
+    secondsSince;if(!(n<Ap&&Mp(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${oa(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
+    .`;return r>=Ap?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
     me clients find no master.`}}},ClientLimitReached:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["ClientsNearLimit","ClientsDisconne\
     cted","ConnectionFails"],summary:"rejects new connections, because it has reached maxclients",description:"A server has reached maxclients. New clients, replica\
     s and Sentinels cannot connect.",fix:"Restart the application that leaks connections, or shrink its pool.",evaluate({master:t,workload:e}){let n=t?.refusal?.reason===
@@ -460,636 +768,323 @@ data:
     c, its disk fails, or a script or CLIENT PAUSE blocks it.",fix:"For NOREPLICAS, bring the replicas back. Otherwise stop the client or repair the disk that block\
     s the master. For details, run cdkrs diagnose",evaluate({master:t}){if(!t)return;let{replicasInSync:e,minReplicas:n,refusal:r}=t;if(e<n)return{reason:"NOREPLICA\
     S",message:`The master refuses writes with NOREPLICAS: ${e} replicas are in sync, and it needs ${n}.`};if(!(!r||r.reason==="OOM"||r.reason==="MaxClients"))return{
-    reason:r.reason,message:`A test write to the master failed: ${r.message}`}}},ClientsDisconnected:{severity:"warning",finding:"error",forSeconds:0,summary:"has d\
-    isconnected or rejected clients",description:"A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this look\
-    s like a network failure, and it is likely to happen again.",fix:"Repair the client, or raise `memory` to get higher limits. For details, run cdkrs diagnose",evaluate({
-    workload:t}){let e=o=>t?.secondsSince[o]??1/0,n=rs.reduce((o,i)=>e(i)<e(o)?i:o);if(e(n)>vi)return;let s=`The server has disconnected or rejected clients in the \
-    last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{reason:n,message:s}}},MemoryLimitLowered:{severity:"critical",finding:"error",forSeconds:60,
-    summary:"has a server with a lower memory limit than it was configured for",description:"The memory limit of a server was lowered, usually by a vertical pod aut\
-    oscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.",fix:"Stop autoscalers from changing the pod\
-    's memory limit, then run kubectl delete pod POD",evaluate({memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${Qe(
-    t.planned)} to ${Qe(t.limit)}, so the next fork may be OOM-killed.`}:void 0}},SettingNotRestored:{severity:"warning",finding:"error",forSeconds:60,summary:"runs\
-     with a safety-related setting that differs from the topology's",description:"A setting that a guarantee depends on was changed, and the agent has not restored \
-    it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${oc}/keep-settings')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Il(
-    e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},ClockSkew:{severity:"warning",finding:"error",forSeconds:600,summary:"runs on a nod\
-    e whose clock is off",description:"The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new mast\
-    er is ahead, and too late if it is behind.",fix:"Enable NTP on the pod's node. Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){
-    if(Math.abs(t)<wi)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} th\
-    e other servers.`}}},CertificateExpiring:{severity:"warning",finding:"error",forSeconds:300,requires:"tls",summary:"has a certificate that expires within two we\
-    eks",description:"The certificate in use expires within two weeks and has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.",fix:"\
-    Put a valid certificate into its Secret.",evaluate({certificate:t}){if(!t||t.days>=wg)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`\
-    The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate expires in ${t.days} days, on ${e}.`}}},CertificateIgnored:{severity:"warning",finding:"\
-    error",forSeconds:300,requires:"tls",summary:"has rejected its mounted certificate",description:"The certificate in the Secret is not valid, so the previous one\
-     stays in use until it expires. The agent logs the reason.",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){return t?.ignored===void 0?
-    void 0:{reason:"Invalid",message:`The certificate was not replaced, because the new one in the Secret is invalid: ${t.ignored}.`}}},MemoryNearLimit:{severity:"w\
-    arning",finding:"warning",forSeconds:600,requires:"keepsKeys",summary:"uses more than 90 % of maxmemory",description:"A server uses more than 90 % of maxmemory,\
-     and has no keys that it may evict. At the limit it rejects writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({
-    workload:t}){if(!(!t||t.canEvict||!Tl(t)))return{reason:"NearlyFull",message:`The server uses ${Si(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"wa\
-    rning",finding:"warning",forSeconds:300,summary:"uses more than 90 % of maxclients",description:"A server uses more than 90 % of maxclients. At the limit it rej\
-    ects new connections.",fix:"Shrink the pool of the application with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=
-    kl*t.maxClients))return{reason:"NearlyFull",message:`${t.clients} of ${t.maxClients} connections are open.`}}},VolumeFilling:{severity:"warning",finding:"warnin\
-    g",forSeconds:900,requires:"hasVolumes",summary:"has less than 15 % of its volume left",description:"Less than 15 % of a server\u2019s volume is free. With a full vo\
-    lume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({
-    volume:t}){return!t||t.available>=Sg*t.size?void 0:{reason:"NearlyFull",message:`Only ${gi(t.available/t.size)} of the volume (${Qe(t.size)}) is free.`}}},SettingChanged:{
-    severity:"warning",finding:"warning",forSeconds:0,summary:"had a safety-related setting changed by a client",description:"A client changed a setting that a guar\
-    antee depends on. The agent restores such settings, and logs their names and values.",fix:"Change settings in the topology instead, and restrict applications wi\
-    th `auth.users`.",evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Il(e,n=>`A client set ${n}. The agent has undone that.`)}}},bi=Object.
-    entries(bg);function ss(t){return bi.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function Tl({usedMemory:t,maxmemory:e}){return e>0&&t>
-    kl*e}function Il(t,e){if(t.length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).
-    join(" "),message:e(n.join(", and "))}}var Eg={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
-    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},_l="\
-    down-after-milliseconds";function Nl(t,e){let n=new Map(Object.entries(Eg));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
-    return $t(e)&&n.delete("min-replicas-to-write"),n}function Cl(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function $n(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Ll=5e3,Rg=2e3,Ag="keep-settings",os=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,is.readFileSync)((0,Wn.join)(
-    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Nl(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Cl(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new B(
-    Ll);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?vi*1e3:2*Ll;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
-    n=>this.host.log(g("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
-    if(!this.expectedServer||e?.connectedSince===void 0)return;let n=[...this.expectedServer.keys()].filter(i=>i!=="appendonly"||!this.host.isConverting()),r=await Bn(
-    e,["CONFIG","GET",...n]);if(r.kind!=="reply")return;let s=$n(this.expectedServer,nt(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i===
+    reason:r.reason,message:`A test write to the master failed: ${r.message}`}}},UserChanged:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,requires:"\
+    hasUsers",summary:"has an ACL user that differs from the topology's",description:"A client has deleted, disabled or changed an application's ACL user on one ser\
+    ver. That application may get WRONGPASS or NOPERM.",fix:"To keep the change, make it in `auth.users`. To undo it, run kubectl delete pod POD",evaluate({changedUsers:t=[]}){
+    return t.length===0?void 0:{reason:"Changed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}\
+    .`}}},ClientsDisconnected:{severity:"warning",finding:"error",forSeconds:0,summary:"has disconnected or rejected clients",description:"A server reached one of i\
+    ts limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.",fix:"Repai\
+    r the client, or raise `memory` to get higher limits. For details, run cdkrs diagnose",evaluate({workload:t}){let e=o=>t?.secondsSince[o]??1/0,n=$s.reduce((o,i)=>e(
+    i)<e(o)?i:o);if(e(n)>ia)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{
+    reason:n,message:s}}},MemoryLimitLowered:{severity:"critical",finding:"error",forSeconds:60,summary:"has a server with a lower memory limit than it was configur\
+    ed for",description:"The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so i\
+    t is OOM-killed when it grows past the new one.",fix:"Stop autoscalers from changing the pod's memory limit, then run kubectl delete pod POD",evaluate({memoryLimit:t}){
+    return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${Ce(t.planned)} to ${Ce(t.limit)}, so the next fork may be OOM-killed.`}:void 0}},
+    SettingNotRestored:{severity:"warning",finding:"error",forSeconds:60,summary:"runs with a safety-related setting that differs from the topology's",description:"\
+    A setting that a guarantee depends on was changed, and the agent has not restored it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${Fd}/keep-settings\
+    ')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return xp(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},
+    ClockSkew:{severity:"warning",finding:"error",forSeconds:600,summary:"runs on a node whose clock is off",description:"The clock of a server differs from those o\
+    f the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.",fix:"Enable NTP on the pod's node\
+    . Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){if(Math.abs(t)<aa)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behin\
+    d","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}}},CertificateExpiring:{severity:"warning",finding:"\
+    error",forSeconds:300,requires:"tls",summary:"has a certificate that expires within two weeks",description:"The certificate in use expires within two weeks and \
+    has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){
+    if(!t||t.days>=cv)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`T\
+    he certificate expires in ${t.days} days, on ${e}.`}}},CertificateIgnored:{severity:"warning",finding:"error",forSeconds:300,requires:"tls",summary:"has rejecte\
+    d its mounted certificate",description:"The certificate in the Secret is not valid, so the previous one stays in use until it expires. The agent logs the reason\
+    .",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not\
+     replaced, because the new one in the Secret is invalid: ${t.ignored}.`}}},MemoryNearLimit:{severity:"warning",finding:"warning",forSeconds:600,requires:"keepsK\
+    eys",summary:"uses more than 90 % of maxmemory",description:"A server uses more than 90 % of maxmemory, and has no keys that it may evict. At the limit it rejec\
+    ts writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({workload:t}){if(!(!t||t.canEvict||!Mp(t)))return{reason:"\
+    NearlyFull",message:`The server uses ${oa(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"warning",finding:"warning",forSeconds:300,summary:"uses mor\
+    e than 90 % of maxclients",description:"A server uses more than 90 % of maxclients. At the limit it rejects new connections.",fix:"Shrink the pool of the applic\
+    ation with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=Op*t.maxClients))return{reason:"NearlyFull",message:`${t.
+    clients} of ${t.maxClients} connections are open.`}}},VolumeFilling:{severity:"warning",finding:"warning",forSeconds:900,requires:"hasVolumes",summary:"has less\
+     than 15 % of its volume left",description:"Less than 15 % of a server\u2019s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite \
+    needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=iv*t.size?void 0:{
+    reason:"NearlyFull",message:`Only ${sa(t.available/t.size)} of the volume (${Ce(t.size)}) is free.`}}},OldDataKept:{severity:"warning",finding:"warning",forSeconds:1800,
+    requires:"hasVolumes",summary:"keeps copies of old data that use more than 5 % of its volume",description:"A restore, a follow, a forced promotion or a repair h\
+    as left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one.",fix:"Download the copies that you still n\
+    eed, then delete them: see docs/runbooks.md#redissentinelolddatakept",evaluate({volume:t}){if(!t?.kept||t.kept.bytes<=av*t.size)return;let{names:e,bytes:n}=t.kept;
+    return{reason:"Kept",message:`Copies of old data use ${Ce(n)} of ${Ce(t.size)} in ${Dd}/redis: ${e.join(", ")}.`}}},SettingChanged:{severity:"warning",finding:"\
+    warning",forSeconds:0,summary:"had a safety-related setting changed by a client",description:"A client changed a setting that a guarantee depends on. The agent \
+    restores such settings, and logs their names and values.",fix:"Change settings in the topology instead, and restrict applications with `auth.users`.",evaluate({
+    settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return xp(e,n=>`A client set ${n}. The agent has undone that.`)}}},da=Object.entries(lv);function Bs(t){
+    return da.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function Mp({usedMemory:t,maxmemory:e}){return e>0&&t>Op*e}function xp(t,e){if(t.
+    length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(
+    ", and "))}}var uv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Pp="\
+    down-after-milliseconds";function Tp(t,e){let n=new Map(Object.entries(uv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
+    return qt(e)&&n.delete("min-replicas-to-write"),n}function Ip(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function rr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var kp=5e3,pv=2e3,fv="keep-settings",Ws=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Us.readFileSync)((0,or.join)(
+    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Tp(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Ip(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new B(
+    kp);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?ia*1e3:2*kp;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    n=>this.host.log(y("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
+    if(!this.expectedServer||e?.connectedSince===void 0)return;let n=[...this.expectedServer.keys()].filter(i=>i!=="appendonly"||!this.host.overridesAof()),r=await sr(
+    e,["CONFIG","GET",...n]);if(r.kind!=="reply")return;let s=rr(this.expectedServer,pt(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i===
     "replica-read-only");o&&this.changes.get(o.setting)?.isRestored&&this.host.wasWritable()}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.
-    sentinels.link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([Bn(r,["SENTINEL","MA\
-    STER",n.masterName]),Bn(r,["SENTINEL","DEBUG"])]);if(i.kind==="reply"){let c=$n(nt(n.sentinelDebug),nt(i.reply));await this.restore(r,["SENTINEL","DEBUG"],c)}if(o.
-    kind==="reply"){let c=nt(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let u of l?$n(new Map([[_l,String(s)]]),c):[])await this.handle(u,async()=>(this.host.
-    restoreDownAfter(),!0));await this.restore(r,["SENTINEL","SET",n.masterName],$n(this.expectedSentinel,c)),c.get("flags")?.includes("s_down")&&await this.checkSentinelPassword(
+    sentinels.link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([sr(r,["SENTINEL","MA\
+    STER",n.masterName]),sr(r,["SENTINEL","DEBUG"])]);if(i.kind==="reply"){let c=rr(pt(n.sentinelDebug),pt(i.reply));await this.restore(r,["SENTINEL","DEBUG"],c)}if(o.
+    kind==="reply"){let c=pt(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let u of l?rr(new Map([[Pp,String(s)]]),c):[])await this.handle(u,async()=>(this.host.
+    restoreDownAfter(),!0));await this.restore(r,["SENTINEL","SET",n.masterName],rr(this.expectedSentinel,c)),c.get("flags")?.includes("s_down")&&await this.checkSentinelPassword(
     r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"monitor",found:"none",expected:n.
-    masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,Un.readFile)((0,Wn.join)(n.dataDir,"senti\
+    masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,ir.readFile)((0,or.join)(n.dataDir,"senti\
     nel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>j(n,"sentinel",l).password),[a]=i;if(a===void 0||
-    i.some(l=>l!==void 0&&[l,z(l)].includes(o)))return;let d=["SENTINEL","SET",n.masterName,"auth-pass",a],c={setting:"auth-pass",found:"another password",expected:"\
-    the topology's password"};await this.handle(c,async()=>(await Bn(e,d)).kind==="reply")}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
-    context.settings,o=(0,Wn.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=jr(await(0,Un.readFile)(o,"utf8"),n),d=[`sentinel \
-    monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,Un.appendFile)(o,`
+    i.some(l=>l!==void 0&&[l,Z(l)].includes(o)))return;let d=["SENTINEL","SET",n.masterName,"auth-pass",a],c={setting:"auth-pass",found:"another password",expected:"\
+    the topology's password"};await this.handle(c,async()=>(await sr(e,d)).kind==="reply")}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
+    context.settings,o=(0,or.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(await(0,ir.readFile)(o,"utf8"),n),d=[`sentinel \
+    monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,ir.appendFile)(o,`
     ${d.join(`
     `)}
-    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await Bn(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
-    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,is.existsSync)((0,Wn.join)(r.runDir,Ag))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
-    seenAt:s.now()}),this.host.log(g(o?"setting-restored":"setting-not-restored",e))}};function Bn(t,e){return new Promise(n=>t.ask(e,n,Rg))}var Mg=2e3,Dl=2e3,as=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new B(
-    Mg);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}advance(){let{context:e,volume:n}=this,r=this.
-    servers.link(e.plan.me);n.hasSnapshot?r?.ask(["CONFIG","SET","appendonly","no"],s=>{s.kind==="reply"&&this.enqueue(()=>n.finishConversion())},Dl):r?.ask(["BGSAV\
-    E"],()=>{},Dl)}};var Fl=1e4,xg=3e4,Og=3e4,Pg=6e4;function jl(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
-    why:l});if(i!==void 0&&n-i<Pg)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
+    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await sr(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
+    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,Us.existsSync)((0,or.join)(r.runDir,fv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
+    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function sr(t,e){return new Promise(n=>t.ask(e,n,pv))}var mv=2e3,_p=2e3,Hs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new B(
+    mv);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}advance(){let{context:e,volume:n}=this,r=this.
+    servers.link(e.plan.me);n.hasSnapshot?r?.ask(["CONFIG","SET","appendonly","no"],s=>{s.kind==="reply"&&this.enqueue(()=>n.finishConversion())},_p):r?.ask(["BGSAV\
+    E"],()=>{},_p)}};var Np=1e4,hv=3e4,yv=3e4,gv=6e4;function Cp(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
+    why:l});if(i!==void 0&&n-i<gv)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!o.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(l=>l.every(u=>u==="sentinel"||u===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<xg+r*Og?a("the local Sentinel has a stale master_down vote, and\
-     restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[g("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
-    starting"}}var ds=class{constructor(e,n=jl){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new B(Fl);tick(e){return this.schedule.startIfDue(
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<hv+r*yv?a("the local Sentinel has a stale master_down vote, and\
+     restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[y("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
+    starting"}}var Vs=class{constructor(e,n=Cp){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new B(Np);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
     r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
-    killSentinel()})}};var $l=1e3,cs=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new ds(
+    killSentinel()})}};var Lp=1e3,Gs=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new Vs(
     this);get why(){return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTIN\
-    EL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&Pe(i.reply).master.flags.join(",")==="master"},$l),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
-    "reply"?yr(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},$l)}};var Bl=require("node:fs");var ls=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=wn(this.dataDir);e==="outdated"&&!n&&(0,Bl.existsSync)(r)&&await st(r,!1);
-    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=_e(this.dataDir,e);s?await ee(o,await qc(this.dataDir)):await st(o,n),this.cached.set(e,n)}};var Ul=require("node:fs"),Hl=require("node:http");var Wl=1e3,Tg=1e3,Ig="/-/reload";function Vl({exporter:t},e){t&&!(0,Ul.existsSync)(t.passwordsFile)&&Gl(t.passwordsFile,"{}",e)}var us=class{constructor(e,n,r,s){
-    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Wl&&(this.triedAt=e,s&&Gl(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Wl:1/0}fileContent(){let{
-    local:e,redisPort:n,sentinelPort:r}=this.settings,s=Ke(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    o).flatMap(([a,d])=>{let{user:c,password:l}=j(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
-    !1)},s=(0,Hl.get)({host:this.settings.local,port:e,path:Ig,timeout:Tg,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
-    s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Gl(t,e,n){try{return U(t,e),!0}catch{return n(g("error",{},`volume: ${t} cannot be written, \
-    so the exporter keeps using the previous passwords`)),!1}}var ql=1e4,kg=1e3,_g=2,Ng=10,Cg=5,Lg=5e3;function Ri(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Kl(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return Dg(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?zl(i,s,r.value,"a new password"):r.value===o?Fg(t,i,o,n):jg(t,i,n)}function Dg(t,e){if(t.ignored===e)return Ql(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function Fg(t,e,n,r){
-    let{orders:s,log:o,memory:i}=Xl(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return Yl(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+ql)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=_g*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:Yl(t,f,n,o,"all members accept the new password")}function jg(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Xl(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Ql(o.memory,"the Secret was changed back"):{...o,...Ei(t)}:$g(t,o,n)}function $g(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%Ng===
-    Cg)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Ei(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=Lg;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*kg>a+ql,v=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:Ei(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
-    function Ei({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Xl(t,e,n){
-    let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
-    o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function Yl(t,e,n,r,s){return{...zl(e,n,t.used,s),log:r}}function zl({surveyedAt:t},e,n,r){return{memory:{...Ri(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Ql(t,e){return{memory:t,orders:[],why:e}}var Bg=1e3,Wg=4,ps=class{constructor(e,n=Kl){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Ri();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new B(
-    Bg);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
-    {ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<Wg;u++){let{used:p,accepted:f}=n.active,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,
-    survey:s},{memory:y,orders:v,log:S=[],why:A,isStable:w}=this.decide(m,this.memory,l),P=this.memory;this.memory=y,this.status={state:w?"stable":"rotating",text:A};
-    for(let $ of S)n.log($);let G=v.find($=>$.do==="activate");if(!G){for(let $ of v)this.execute($);return}if(!n.activate(G.used,G.accepted)){this.memory=P;return}
-    this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
-    vey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(
-    e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.
-    now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent",
-    "refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
-    {masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
-    seesDown:!1})})}};var fs=require("node:fs"),Zl=require("node:path");function ue(t){let e;try{e=(0,fs.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
-    return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
-    rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var eu="the Secret's password is missing. \
-    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",ie=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Zl.join)(e,r),o=x(s);if(o)return new t(s,Jl(o));
-    if(n.value===void 0)return;let i=`${s}.${process.pid}`;Ie(i,Ai([n.value]));try{(0,fs.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{X(i)}return new t(
-    s,Jl(x(s)??Ai([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){U(this.path,Ai([e,n])),this.current=[e,n]}redacted(e){
-    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Ai([t,e=""]){return`${t}
-    ${e}
-    `}function Jl(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}var Mi=1e3;function tu({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
-    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var ms=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
-    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new ps(this);get of(){return{all:"the topology",servers:"\
-    the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
-    plan}get secret(){return ue(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){let{hasServer:e,
-    hasSentinel:n}=this.plan;return[...e&&this.rotated.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}log(e){this.context.
-    log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be \
-    written, so the previous password stays in use`;return this.log(g("error",{},s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=this.
-    linkOf(e),o=this.commands(e,n);if(!s||o.length===0){r(s!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===o.length&&r(i.every(c=>c==="reply"))};for(let d of o)
-    s.ask(d,a,Mi)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>j(r,f,i).password??"",c=[`>${i}`,...a===
-    void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&
-    p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),
-    o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),p}linkOf(e){let{plan:n}=this.context;return e==="server"?this.transport.servers.
-    link(n.me):this.transport.sentinels.link(n.nearest)}askAll(e,n){let{plan:r,settings:s}=this.context,{of:o}=this.rotated,i=this.seen.get(r.nearest)?.view?.master,
-    a=o==="sentinels"?[]:r.servers,d=o==="servers"?[]:r.sentinels,c=async(u,p,f)=>({who:`${u}:${p}`,kind:await this.ping(u,p,e),isMaster:f}),l=[...a.map(u=>c(u,s.redisPort,
-    u===i)),...d.map(u=>c(u,s.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.context,o=this.seen.get(r.nearest)?.view?.master;
-    o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...j(s,"ag\
-    ent",r)};return(await De(i,["PING"],Mi,le)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.
-    context.settings,s=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),Mi)}),o=[s("MASTER",i=>[Pe(i).
-    master]),s("REPLICAS",Wt),s("SENTINELS",yr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var Ug=1e3,Hg=1e3,hs=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new B(
-    Ug);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
+    EL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&$e(i.reply).master.flags.join(",")==="master"},Lp),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
+    "reply"?Nr(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},Lp)}};var Sv=1e3,vv=1e3,Ys=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new B(
+    Sv);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
     if(this.schedule.startIfDue(e)){this.poll();for(let n of this.parts())this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;
     return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.pending[s].has(e))?
     "two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())
-    if(this.logProblem(r,o),!!s){for(let i of this.parts())this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(g("user-password-changed",{user:r,accepted:"\
-    both"}))}}catch{e(g("error",{},`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.
+    if(this.logProblem(r,o),!!s){for(let i of this.parts())this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(y("user-password-changed",{user:r,accepted:"\
+    both"}))}}catch{e(y("error",{},`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.
     faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stay\
-    s in use";this.context.log(g("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:
+    s in use";this.context.log(y("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:
     [],...n?["sentinel"]:[]]}apply(e){let{plan:n}=this.context,r=e==="server"?this.transport.servers.link(n.me):this.transport.sentinels.link(n.nearest);for(let s of this.
     pending[e]){let o=this.accounts.userPasswordCommand(s);r?.ask(o,({kind:i})=>{i==="reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].
-    delete(s)},Hg)}}};var nu=50,ru=500,Vg=3e3;function su(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
-    !n.isWritable||!O(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=ce(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<nu)return{...h(l,"waiting for the replicas to join"),again:u+nu-i}}else{let m=(p??u)+
-    ru,y=!1;for(let v of t.sentinels.values())y||=(_(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function ou(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return xi;if(b(t)?.role!=="master"){for(let y of i.values())if(_(y,o-ru)?.failoverInProgress)return{...xi,needs:{own:50}};return xi}let{since:a,number:d}=e,
-    c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>Vg)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:v})=>l.filter(S=>S.leader===
-    y&&S.epoch===v).length>=D(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
+    delete(s)},vv)}}};var Dp=require("node:fs");var qs=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Nn(this.dataDir);e==="outdated"&&!n&&(0,Dp.existsSync)(r)&&await De(r,!1);
+    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ve(this.dataDir,e);s?await Q(o,await Cl(this.dataDir)):await De(o,n),this.cached.set(e,n)}};var jp=require("node:fs"),$p=require("node:http");var Fp=1e3,wv=1e3,bv="/-/reload";function Bp({exporter:t},e){t&&!(0,jp.existsSync)(t.passwordsFile)&&Wp(t.passwordsFile,"{}",e)}var Ks=class{constructor(e,n,r,s){
+    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
+    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Fp&&(this.triedAt=e,s&&Wp(
+    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Fp:1/0}fileContent(){let{
+    local:e,redisPort:n,sentinelPort:r}=this.settings,s=Je(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
+    o).flatMap(([a,d])=>{let{user:c,password:l}=j(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
+    Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
+    !1)},s=(0,$p.get)({host:this.settings.local,port:e,path:bv,timeout:wv,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
+    s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Wp(t,e,n){try{return U(t,e),!0}catch{return n(y("error",{},`volume: ${t} cannot be written, \
+    so the exporter keeps using the previous passwords`)),!1}}var Up=50,Hp=500,Ev=3e3;function Vp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
+    !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=he(t).
+    filter(g=>g.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Up)return{...h(l,"waiting for the replicas to join"),again:u+Up-i}}else{let m=(p??u)+
+    Hp,g=!1;for(let v of t.sentinels.values())g||=(N(v,m)?.epoch??d)<d;if(!g)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Gp(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return ca;if(b(t)?.role!=="master"){for(let g of i.values())if(N(g,o-Hp)?.failoverInProgress)return{...ca,needs:{own:50}};return ca}let{since:a,number:d}=e,
+    c={allReplicas:100};if(a===void 0){let g={since:o,number:r()};return{...h(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===
+    void 0||o-a>Ev)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:g})=>g?.order===d?[g]:[]),u=l.find(({leader:g,epoch:v})=>l.filter(S=>S.leader===
+    g&&S.epoch===v).length>=D(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var xi=h({},"no promotion by a Sen\
-    tinel");var Oi=1e3;function Pi(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Ee,role:{}},failover:{},switchover:{},
-    announcement:{},sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{
-    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:Oi,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var iu=8e3,Gg=20,Ti=25;function au(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,
-    d={cpu:a<Gg?i.everyMs:iu};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};if(!n||n.at<=i.seenAt)
-    return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<Ti)return{memory:{everyMs:Oi,seenAt:n.at,normalSamples:a+1},orders:[],needs:d,why:"CPU u\
-    sage is normal"};if(!i.isBusy)return{memory:{everyMs:i.everyMs,isBusy:!0,seenAt:n.at},orders:[],needs:d,why:"CPU usage is high; the Sentinel may be in a busy lo\
-    op"};let c=Math.min(iu,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a b\
-    usy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Yg=1e3,du=1e4,qg=2e3,Kg=6e5,cu=500;function lu(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(Xg,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+Yg;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return h(Ii(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:cu};if(r.sentinels.filter(m=>!re(t.sentinels.get(m),n)).
-    length>=D(r.sentinels.length))return h(Ii(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=Kg;if(!u&&n-c>=du)return h(Ii(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
-    l>=qg;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:du/1e3,reason:"master-isolated"})]:void 0,again:cu}}var Xg={};function Ii(t,e=t.
-    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}function Hn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o}=n,i=t.master===
-    e&&!n.isOutdated,a=n.isOutdated||!n.isSynced||o==="shortened",d={maxEpoch:r,file:s,mayHaveLostWrites:a,repair:o};return n.isUnreadable?{...d,epoch:0,isUnreadable:!0,
-    mayHaveLostWrites:a||i}:i&&(o!=="shortened"||s?.epoch===t.epoch)?{...d,epoch:t.epoch,wasMaster:!0}:{...d,epoch:s?Math.min(s.epoch,r):1}}function Vn(t,e,n){let{term:r}=t,
-    {replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===
-    void 0||(r.master??e)===e?void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.
-    position;if(r.master===e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:
-    d||o!==a.position.stream?.offset?i:a.position}var gs=1500,zg=5e3,Qg=1e3;function uu(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:K(t,n.master,1.2*Yt);if(d&&Jg(d,n))return h({reason:"server-ex\
-    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==O(t)){let m=n.isWritable&&!(a&&eS(t))?Qg:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
-    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?Zg(t,n):ys;if(d&&d.server!=="unresponsive"&&!s)return ys;
-    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Pn(c)&&!s;if(!(!l||_(t.sentinels.get(o.
-    nearest),i-gs)?.subjectivelyDown))return ys;let p={sentinels:100,servers:500};return l&&Ne(t.servers.get(W(t,n.master)??""))||!ki(t,n.epoch)?h(void 0,`the maste\
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[y("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var ca=h({},"no promotion by a Sen\
+    tinel");var Rv=1e3,Yp=1e4,Av=2e3,Mv=6e5,qp=500;function Kp(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(xv,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+Rv;if(s.replicas.filter(({online:m,lagMs:g})=>m&&g<o).length>=r.minReplicas)return h(la(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:qp};if(r.sentinels.filter(m=>!ce(t.sentinels.get(m),n)).
+    length>=D(r.sentinels.length))return h(la(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=Mv;if(!u&&n-c>=Yp)return h(la(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    l>=Av;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:u?[y("clients-redirected",{seconds:Yp/1e3,reason:"master-isolated"})]:void 0,again:qp}}var xv={};function la(t,e=t.
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var zs=1500,Ov=5e3,Pv=1e3;function Xp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:z(t,n.master,1.2*en);if(d&&Tv(d,n))return h({reason:"server-ex\
+    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&kv(t))?Pv:0,g={own:20,servers:20,reconnect:10};return h({reason:"\
+    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",g)}if(a)return n.isWritable?Iv(t,n):Xs;if(d&&d.server!=="unresponsive"&&!s)return Xs;
+    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&_n(c)&&!s;if(!(!l||N(t.sentinels.get(o.
+    nearest),i-zs)?.subjectivelyDown))return Xs;let p={sentinels:100,servers:500};return l&&Ue(t.servers.get(W(t,n.master)??""))||!ua(t,n.epoch)?h(void 0,`the maste\
     r, server ${n.master}, does not reply. Waiting for the Sentinels to agree`,p):h({reason:"master-down"},"a quorum of the Sentinels considers the master down",p)}
-    function Jg(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}
-    var ys=h(void 0,"the master is up");function ki({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=_(o,n-gs);i?.subjectivelyDown&&i.epoch>=r&&
-    s++}return s>=e.quorum}function Zg(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=_(s,r-gs);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=xr(t,o.master)===void 0?0:zg,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} \
-    as master`,{sentinels:200})}return ys}function eS(t){let e=b(t);return e?.role!=="replica"?!1:Le(t).every(n=>{let r=M(t.servers.get(n),t.now-gs);return r?.replicationId===
-    e.replicationId&&r.streamOffset===e.streamOffset})}var rn="/incarnation",Ss="x-signature";var vs=["new","receiving","promoting","active"],ws="A restore is replacing the topology's data. If it was interrupted, run 'cdkrs restore' again.";function H(t){
-    return t?.phase==="receiving"&&t.load?.replaces!==void 0}var pu="The nonce is stale: another order was accepted, or the agent has restarted.";function sn({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":hu(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function mu({kept:t,destroyed:e}){return`Keeps:    ${fu(t)}
-    Replaces: ${fu(e)}`}function fu({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":hu(e)}, ${tS(n)})`}function hu(t){return t===1?"1 key":`${t} keys`}function tS(t){
-    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function _i(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
-    return`${sn({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
-    erver that has data."}function yu(t,e){if(!t.promoteOrdered||vu(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
-    position?.epoch!==0||!ne(t).some(n)}function gu(t,e){let n=t.promoteOrdered&&!e.isPreparing?vu(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
-    let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function Su(t,{term:e},{term:n}){return n.master!==t&&
-    (n.forcedIn??0)>e.epoch}function vu(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return _i(e,ne(t),t.acceptsEmpty===!0||!O(t))}var nS=2e3,rS=3e3,wu=1500;function Ci(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:E})=>E!=="incompatible").sort((E,me)=>lS(me,E,e)),
-    d=yu(t,o)&&a.find(({ordinal:E})=>E===n.ordinal);if(d)return{choice:{...Ni(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...bn([o,...s].map(({membership:E})=>E))),
-    l=[...Array(c).keys()].filter(E=>!s.some(me=>me.ordinal===E)),u=E=>(E===n.ordinal?o:K(t,E))?.server,[p]=[o,...s].map(({term:E})=>E).sort((E,me)=>me.epoch-E.epoch),
-    [f]=a,m=f!==void 0&&Li(f),y=iS(t,p,i),v=l.filter(E=>E!==y&&(u(E)==="running"||!m&&u(E)==="stopped"));if(!f||v.length>0&&sS(t,f,i))return Gn(f?v:l);if(p?.epoch===
-    0&&l.includes(0)&&u(0)!==void 0)return Gn([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let E=`An\
-    other server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not back. ${E}`}}
-    let w=a.find(E=>Hd(E,s)),P=p?.isWritable&&oS(t,l);if(w&&(P||w===f&&m))return{choice:Ni(w),isCertain:!0};if(P)return cS(s,f,l);let G=E=>!m&&u(E)==="loading",$=l.
-    filter(E=>G(E)||aS(t,E,f,S,i));return $.length>0?Gn($):dS(t,e,f,l)??{choice:Ni(f),isCertain:f===w}}function sS({now:t,incarnation:e},n,r){return t-r<nS||H(e?.record)&&
-    n.position.epoch===0}function oS({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!H(e?.record)}function iS(t,e,n){let r=e?.master;if(!(r===
-    void 0||r===t.plan.ordinal||e?.isWritable!==O(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function aS(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
-    ""),a=M(i,Math.max(s,o-wu)),d=Li(n);return a?a.role==="master"||a.priority>0&&(!d||O(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
-    !re(i,o)?Ne(i)&&!d:o-s<rS}function dS(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=be(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!O(t)))return Gn(
-    s);if(!O(t)||Li(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=bu(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=N(
-    t,i-wu).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:Gn(s)}if(o.
-    whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${Re(s)}`:"All servers are empty. Restore a backup, or run promote \
-    --empty to start without data"}. ${On}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
-    1e3} s`}}function Li({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function bu(t,{position:e},n){let r=({ordinal:c,term:l,position:{
-    file:u}})=>{let p=u&&l.master===c?{...u,bytes:0}:u;return p&&!(e.file&&En(e.file,p)>=0)},s=e.wasMaster&&e.repair!=="shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(
-    c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=Re(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${Re(n)}.`:"";return{waitsFor:`the \
-    data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function cS(t,e,n){let r=bu(t,e,n);return r||
-    {waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Re(n)}`:"Data has been lost on at least one server"}. ${On}`}}function Gn(t){
-    return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${Re(t)}, which may have the newest data`}}function Ni({
-    ordinal:t,position:e}){return{master:t,position:e}}function lS(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return uS(t.position,e.position)||
-    s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.
-    epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function uS(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)
-    return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream)
-    return t.file&&e.file?En(t.file,e.file):n;let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var pS=2e3,Eu=150,Di=10**15-1;function Ru(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=D(r.sentinels.length),c=N(t,i),l=w=>({...h(w,"requesting t\
-    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Or(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=pS)return h(
-    {...e,outcome:"failed"},Pr(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Di)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
-    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(G=>G.askedAt>=i||re(G,s,Eu));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
-    max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||_(w,i)),
+    function Tv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}
+    var Xs=h(void 0,"the master is up");function ua({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=N(o,n-zs);i?.subjectivelyDown&&i.epoch>=r&&
+    s++}return s>=e.quorum}function Iv(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=N(s,r-zs);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=Jr(t,o.master)===void 0?0:Ov,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} \
+    as master`,{sentinels:200})}return Xs}function kv(t){let e=b(t);return e?.role!=="replica"?!1:Te(t).every(n=>{let r=O(t.servers.get(n),t.now-zs);return r?.replicationId===
+    e.replicationId&&r.streamOffset===e.streamOffset})}function fn({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
+    The ${e.keys===void 0?"data":Jp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function Qp({kept:t,destroyed:e}){return`Keeps:    ${zp(t)}
+    Replaces: ${zp(e)}`}function zp({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Jp(e)}, ${_v(n)})`}function Jp(t){return t===1?"1 key":`${t} keys`}function _v(t){
+    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function pa(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    return`${fn({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
+    erver that has data."}function Zp(t,e){if(!t.promoteOrdered||nf(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
+    position?.epoch!==0||!ee(t).some(n)}function ef(t,e){let n=t.promoteOrdered&&!e.isPreparing?nf(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
+    let r=[y("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function tf(t,{term:e},{term:n}){return n.master!==t&&
+    (n.forcedIn??0)>e.epoch}function nf(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return pa(e,ee(t),t.acceptsEmpty===!0||!x(t))}var Nv=2e3,Cv=3e3,rf=1500;function ma(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ge)=>Wv(ge,R,e)),
+    d=Zp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...fa(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...kn([o,...s].map(({membership:R})=>R))),
+    l=[...Array(c).keys()].filter(R=>!s.some(ge=>ge.ordinal===R)),u=R=>(R===n.ordinal?o:z(t,R))?.server,[p]=[o,...s].map(({term:R})=>R).sort((R,ge)=>ge.epoch-R.epoch),
+    [f]=a,m=f!==void 0&&ha(f),g=Fv(t,p,i),v=l.filter(R=>R!==g&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&Lv(t,f,i))return ar(f?v:l);if(p?.epoch===
+    0&&l.includes(0)&&u(0)!==void 0)return ar([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let R=`An\
+    other server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not back. ${R}`}}
+    let w=a.find(R=>dl(R,s)),P=p?.isWritable&&Dv(t,l);if(w&&(P||w===f&&m))return{choice:fa(w),isCertain:!0};if(P)return Bv(s,f,l);let G=R=>!m&&u(R)==="loading",$=l.
+    filter(R=>G(R)||jv(t,R,f,S,i));return $.length>0?ar($):$v(t,e,f,l)??{choice:fa(f),isCertain:f===w}}function Lv({now:t,incarnation:e},n,r){return t-r<Nv||H(e?.record)&&
+    n.position.epoch===0}function Dv({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!H(e?.record)}function Fv(t,e,n){let r=e?.master;if(!(r===
+    void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function jv(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
+    ""),a=O(i,Math.max(s,o-rf)),d=ha(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
+    !ce(i,o)?Ue(i)&&!d:o-s<Cv}function $v(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=Pe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return ar(
+    s);if(!x(t)||ha(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=sf(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=C(
+    t,i-rf).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:ar(s)}if(o.
+    whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${ke(s)}`:"All servers are empty. Restore a backup, or run promote \
+    --empty to start without data"}. ${Un}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
+    1e3} s`}}function ha({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function sf(t,{position:e},n){let r=({ordinal:c,term:l,position:{
+    file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Fn(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
+    "shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=ke(i.map(({ordinal:c})=>c).sort()),d=n.length>0?
+    ` Waiting for ${ke(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data \
+    file'`}}function Bv(t,e,n){let r=sf(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${ke(n)}`:"Dat\
+    a has been lost on at least one server"}. ${Un}`}}function ar(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
+    aiting for ${ke(t)}, which may have the newest data`}}function fa({ordinal:t,position:e}){return{master:t,position:e}}function Wv(t,e,{preferred:n,prompt:r}){let s=o=>Number(
+    o(t)??0)-Number(o(e)??0);return Uv(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
+    ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function Uv(t,e){if(t.stream&&t.stream.id===e.stream?.
+    id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)
+    return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Fn(t.file,e.file):n||s(t)-
+    s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Hv=2e3,of=150,ya=10**15-1;function af(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=D(r.sentinels.length),c=C(t,i),l=w=>({...h(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ur(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Hv)return h(
+    {...e,outcome:"failed"},Hr(t,c.answered));if(Math.max(e.epoch,c.epoch)>=ya)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(G=>G.askedAt>=i||ce(G,s,of));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
+    max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||N(w,i)),
     f=u.filter(p).flatMap(({vote:w})=>w??[]),m=f.filter(({leader:w,epoch:P})=>w===o&&P===e.epoch).length;if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.
-    epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!re(w,s,Eu));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
-    filter(w=>w.epoch>=e.epoch&&w.leader!==o),A=S.some(({leader:w})=>S.filter(P=>P.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return h(
-    {epoch:v,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var fS=300,Au=1500,mS=200,Mu=300,hS=3e3,yS={servers:200,sentinels:500},gS=100;function xu(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Rt(s);if(!d){
-    let{sealedSince:f=t.now}=e,y=t.now-f>=mS?SS(t,e.election,n):e.election;return bS(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
-    void 0?r.add("election",wS(t,e,d)):e,u=uu(t,s,d,o,a),p=r.add("detection",u)??i??vS(t,d,o);return p?Pu(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
-    l},u.why)}function SS(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=ti(n.ballot,[r,...ce(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
-    map(({ordinal:o})=>o)}}function vS(t,e,n){let r=e.master===n.ordinal?n:K(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
-    reason:"manual-promotion",isOwn:!0}:void 0}function wS(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
+    epoch}`);let g=u.filter(w=>!p(w)&&w.contact==="answered"&&!ce(w,s,of));if(f.length<d||m+g.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
+    filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(P=>P.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return h(
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var Vv=300,df=1500,Gv=200,cf=300,Yv=3e3,qv={servers:200,sentinels:500},Kv=100;function lf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=It(s);if(!d){
+    let{sealedSince:f=t.now}=e,g=t.now-f>=Gv?Xv(t,e.election,n):e.election;return Jv(t,{...e,sealedSince:f,election:g},n,r)}let l=e.sealedSince!==void 0||e.election!==
+    void 0?r.add("election",Qv(t,e,d)):e,u=Xp(t,s,d,o,a),p=r.add("detection",u)??i??zv(t,d,o);return p?pf(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
+    l},u.why)}function Xv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Pi(n.ballot,[r,...he(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
+    map(({ordinal:o})=>o)}}function zv(t,e,n){let r=e.master===n.ordinal?n:z(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
+    reason:"manual-promotion",isOwn:!0}:void 0}function Qv(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
     o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[W(t,o),W(t,e.oldMaster)];return{
-    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function bS(t,e,n,r){
-    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=E=>Pu(t,e,n,E,r.nextNumber),u=E=>h({failover:{...e,attempt:void 0}},E),p=Ou(t.now-e.sealedSince,
-    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let E=ES(t,e.sealedSince);return E?l(E):u("wa\
-    iting for server 0 to start the new topology")}if(d.isWritable!==O(t))return l({reason:"phase-changed",afterMs:Au});let f=c?.master===s.ordinal?a:K(t,c?.master);
-    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!An(i))return u("writing the promise to the volume");let m=[a,...ce(
-    t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<hS;if(y&&
-    d.coordinator===t.agentId&&S){let E=Ci(t,{...v,promises:ti(d,m)});if("choice"in E)return RS(t,e,y,E)}let A={...d,sizes:Tu(t,a)},w=m.flatMap(({position:E,...me})=>E?
-    [{...me,position:E,ballot:A}]:[]),P=Ci(t,{...v,promises:w}),G=d.coordinator===""&&i.peers.some(E=>E.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!G)return u(P.waitsFor);
-    let $=y!==void 0&&!S||t.promoteOrdered&&!c&&!y;return l({reason:y?.reason??"election-stalled",isOwn:$,afterMs:$?0:Au})}function ES({plan:t,now:e,promoteOrdered:n},r){
-    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function Ou(t,e=!1){return e||
-    t>=gS?yS:{}}function RS(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[g("candidat\
-    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function Pu(t,e,{
-    member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(A,w)=>({
-    ...h({failover:{...e,attempt:u}},A,w),again:50}),f=xS(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,Ou(i-u.since,s.isOwn));if(O(t)&&c>=1&&u.votes?.outcome!==
-    "won"){let A=MS(t,u,o);if(u=A.memory,u.votes?.outcome!=="won"||s.isHeld)return{...A,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
-    els-report-wrong-master")return AS(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let y={epoch:m,coordinator:t.agentId,isWritable:O(t),sizes:Tu(
-    t,r)},v={epoch:m,reason:a,preferred:d,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt},S=[g("election-started",{epoch:m,reason:a})];return{...h({
-    failover:{...e,attempt:void 0,election:v},ballot:y},"a ballot is open"),log:S}}function AS({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
-    Mu};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function MS(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=Ru(
-    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+Mu*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
-    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function xS(t,{
-    record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,l=ne(t).filter(({server:S})=>S!=="recovering"),u=({ordinal:S})=>S===c&&r!=="\
-    election-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:fS*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
-    map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!p.includes(S)),m=a.strict||!O(t)||r==="sentinels-report-wrong-master";if(m&&!be(p,a.servers.length))return`\
-    an election needs a majority of the agents. Waiting for ${Re(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(OS(
-    t,n.ballot.epoch,i))return"the Sentinels have already promoted a server";let v=f.filter(S=>{let A=t.servers.get(a.servers[S]);if(S===c||!A||re(A,d))return!1;let w=M(
-    A,i);return w?w.priority!==0:A.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Re(v)} has no agent`:void 0}function OS(t,e,n){let r=N(
-    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||re(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Tu(t,e){let n=[e,
-    ...ne(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var lt=250,PS=250,TS=1500,IS=500,Fi=1e3,kS=700,_S=5e3;function Iu(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
-    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:bs(e),orders:[],needs:{},why:"no serv\
-    er"};if(a.role!=="master")return i.fenced?_u(e,"no longer master"):{memory:bs(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Cu(e):bs(e),orders:[],
-    needs:{},why:"a switchover is in progress"};if(i.fenced)return LS(t,e,a);let d=CS(t,a);if(d.replicas>=r.minReplicas)return{memory:bs(e),orders:[],needs:ji,why:"\
-    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=ji,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
-    c<lt)return{memory:e,orders:[],needs:l,why:u,again:lt-(s-c)};let p=o.unconfirmedSince??s,f=jS(t,p);return f>=D(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
-    durable:i},orders:[],needs:l,why:u,again:lt}:s-p<PS||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},durable:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:lt},
-    why:"too few replicas confirm writes; querying the Sentinels",again:50}:NS(t,e,f,"replicas-and-sentinel-majority-unreachable")}function NS({plan:t,now:e},{durable:n},r,s){
-    return{memory:{fence:{fencedAt:e},durable:{...n,fenced:!0}},orders:[],needs:ku,why:"isolated: writes are paused",log:[g("fenced",{replying:r,sentinels:t.sentinels.
-    length,reason:s})],again:200}}function CS(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=IS)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<TS)return n;
-    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=Fi).length;return{askedAt:C(t)?.infoAt??-1/0,replicas:o}}var ji={confirmed:lt,own:1e3},ku={own:200,sentinels:200};
-    function LS(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-Fi>=o).length,d=Math.max(o+1,s-
-    Fi),c=N(t,d),l=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=DS(t,d)>=D(r.
-    sentinels.length),f=u!==void 0&&s-u>=_S&&!FS(t,d);return l&&p||f?_u(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:u},durable:e.durable},
-    orders:[],needs:ku,why:"isolated: writes are paused",again:200}}function _u(t,e){return{memory:Cu(t),orders:[],needs:ji,why:e,log:[g("fence-lifted")]}}function DS(t,e){
-    let n=Math.max(kS,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=_(s,e);(o!==void 0&&!Nu(o)&&o.heardMs<=n||!o&&Ne(s)&&s.askedAt>=e)&&r++}return r}
-    function FS(t,e){return[...t.sentinels.values()].some(n=>{let r=_(n,e);return r!==void 0&&Nu(r)})}function Nu({subjectivelyDown:t,objectivelyDown:e}){return t||
-    e}function jS(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function bs(t){return Object.
-    keys(t.fence).length===0?t:{...t,fence:{}}}function Cu({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Es=6e4,$S=500,BS=5e3,$i=50,WS=20;function Du(t,e,n,r=!1){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
-    orders:[],needs:{},why:"the server is not listening"};let a=r?"record-lost":US(t,n);if(a!==void 0)return Lu(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
+    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[y("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function Jv(t,e,n,r){
+    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>pf(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=uf(t.now-e.sealedSince,
+    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=Zv(t,e.sealedSince);return R?l(R):u("wa\
+    iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:df});let f=c?.master===s.ordinal?a:z(t,c?.master);
+    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!$n(i))return u("writing the promise to the volume");let m=[a,...he(
+    t)],g=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:g?.preferred,prompt:g?.prompt,since:e.sealedSince},S=s.strict||o-(g?.votedAt??o)<Yv;if(g&&
+    d.coordinator===t.agentId&&S){let R=ma(t,{...v,promises:Pi(d,m)});if("choice"in R)return ew(t,e,g,R)}let E={...d,sizes:ff(t,a)},w=m.flatMap(({position:R,...ge})=>R?
+    [{...ge,position:R,ballot:E}]:[]),P=ma(t,{...v,promises:w}),G=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!G)return u(P.waitsFor);
+    let $=g!==void 0&&!S||t.promoteOrdered&&!c&&!g;return l({reason:g?.reason??"election-stalled",isOwn:$,afterMs:$?0:df})}function Zv({plan:t,now:e,promoteOrdered:n},r){
+    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function uf(t,e=!1){return e||
+    t>=Kv?qv:{}}function ew(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[y("candidat\
+    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function pf(t,e,{
+    member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(E,w)=>({
+    ...h({failover:{...e,attempt:u}},E,w),again:50}),f=rw(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,uf(i-u.since,s.isOwn));if(x(t)&&c>=1&&u.votes?.outcome!==
+    "won"){let E=nw(t,u,o);if(u=E.memory,u.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
+    els-report-wrong-master")return tw(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let g={epoch:m,coordinator:t.agentId,isWritable:x(t),sizes:ff(
+    t,r)},v={epoch:m,reason:a,preferred:d,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt},S=[y("election-started",{epoch:m,reason:a})];return{...h({
+    failover:{...e,attempt:void 0,election:v},ballot:g},"a ballot is open"),log:S}}function tw({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
+    cf};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[y("election-started",{epoch:o,
+    reason:r})]}}function nw(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=af(
+    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+cf*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
+    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function rw(t,{
+    record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,l=ee(t).filter(({server:S})=>S!=="recovering"),u=({ordinal:S})=>S===c&&r!=="\
+    election-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:Vv*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
+    map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!p.includes(S)),m=a.strict||!x(t)||r==="sentinels-report-wrong-master";if(m&&!Pe(p,a.servers.length))return`\
+    an election needs a majority of the agents. Waiting for ${ke(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(sw(
+    t,n.ballot.epoch,i))return"the Sentinels have already promoted a server";let v=f.filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||ce(E,d))return!1;let w=O(
+    E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${ke(v)} has no agent`:void 0}function sw(t,e,n){let r=C(
+    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||ce(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function ff(t,e){let n=[e,
+    ...ee(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Pe(r,o));return s.length>0?s:[e.size]}var gt=250,ow=250,iw=1500,aw=500,ga=1e3,dw=700,cw=5e3;function mf(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:Qs(e),orders:[],needs:{},why:"no serv\
+    er"};if(a.role!=="master")return i.fenced?yf(e,"no longer master"):{memory:Qs(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Sf(e):Qs(e),orders:[],
+    needs:{},why:"a switchover is in progress"};if(i.fenced)return pw(t,e,a);let d=uw(t,a);if(d.replicas>=r.minReplicas)return{memory:Qs(e),orders:[],needs:Sa,why:"\
+    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=Sa,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
+    c<gt)return{memory:e,orders:[],needs:l,why:u,again:gt-(s-c)};let p=o.unconfirmedSince??s,f=hw(t,p);return f>=D(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
+    durable:i},orders:[],needs:l,why:u,again:gt}:s-p<ow||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},durable:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:gt},
+    why:"too few replicas confirm writes; querying the Sentinels",again:50}:lw(t,e,f,"replicas-and-sentinel-majority-unreachable")}function lw({plan:t,now:e},{durable:n},r,s){
+    return{memory:{fence:{fencedAt:e},durable:{...n,fenced:!0}},orders:[],needs:hf,why:"isolated: writes are paused",log:[y("fenced",{replying:r,sentinels:t.sentinels.
+    length,reason:s})],again:200}}function uw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=aw)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<iw)return n;
+    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=ga).length;return{askedAt:_(t)?.infoAt??-1/0,replicas:o}}var Sa={confirmed:gt,own:1e3},hf={own:200,sentinels:200};
+    function pw(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=_(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:g})=>m&&i-g-ga>=o).length,d=Math.max(o+1,s-
+    ga),c=C(t,d),l=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=fw(t,d)>=D(r.
+    sentinels.length),f=u!==void 0&&s-u>=cw&&!mw(t,d);return l&&p||f?yf(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:u},durable:e.durable},
+    orders:[],needs:hf,why:"isolated: writes are paused",again:200}}function yf(t,e){return{memory:Sf(t),orders:[],needs:Sa,why:e,log:[y("fence-lifted")]}}function fw(t,e){
+    let n=Math.max(dw,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=N(s,e);(o!==void 0&&!gf(o)&&o.heardMs<=n||!o&&Ue(s)&&s.askedAt>=e)&&r++}return r}
+    function mw(t,e){return[...t.sentinels.values()].some(n=>{let r=N(n,e);return r!==void 0&&gf(r)})}function gf({subjectivelyDown:t,objectivelyDown:e}){return t||
+    e}function hw(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Qs(t){return Object.
+    keys(t.fence).length===0?t:{...t,fence:{}}}function Sf({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Js=6e4,yw=500,gw=5e3,va=50,Sw=20;function wf(t,e,n,r={}){let{plan:s,now:o}=t,i=_(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
+    orders:[],needs:{},why:"the server is not listening"};let a=vw(t,n,r);if(a!==void 0)return vf(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
     NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:u>=150?{own:100}:{},why:"the server replies"};let p=o-i.
-    pendingSince,f=p>=$S?Math.max(p,u):p,m=s.strict&&!s.holdsReplies&&n?s.maxLag:Es,y={orders:[],needs:{},why:"waiting for the server's reply",again:$i};if(f<m-2*$i)
-    return{...y,memory:e};let v=HS(t,e),S={...e,runs:v};return f<m||o-v.since<$i?{...y,memory:S}:Lu(t,S,{silentMs:Math.round(f),limitMs:m,reason:"unresponsive"})}function US(t,e){
-    let{plan:n,now:r,server:s,busySince:o,divergedRun:i}=t;return Kr(t)&&b(t)?.master===n.me?"full-sync-failed":i&&i===s.run&&b(t)?.linkUp?"replica-was-writable":o===
-    void 0||!n.strict||!e?void 0:Tr(t)?ne(t).length+1<D(n.servers.length)&&!n.holdsReplies&&r-o>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Lu({
-    now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<BS?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-se\
-    rver"}],log:[g("server-killed",n)]}}function HS({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<WS?n:{since:t,stalledMs:r}}var Fu=["active","standby","demoted","fenced"];function VS(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function ju(t,e){
-    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function $e(t){let e=t.flatMap(n=>n?.writer??[]);
-    return e.find(n=>e.every(r=>VS(n,r)>=0))}function $u(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Bu({version:t,term:e,pair:n,migration:r}){
-    return{version:t+1,role:"active",term:e+1,pair:n,migration:r,isForced:!0}}function ut(t){return t?.pair!==void 0}function GS({term:t,migration:e}){return e!==void 0&&
-    t>e.startTerm}function Bi(t){return t&&t.role!=="active"&&GS(t)?t.migration?.external:void 0}var J={agents:2e3};function pt({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Je({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function on({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Ze({phase:t}){
-    return t==="promoting"||t==="active"}function Wi({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
-    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Rs(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Wi(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function qn(t,e=Number.
-    NEGATIVE_INFINITY){return on(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Ze(r.record)})}function Wu(t){let{record:e,isSaving:n}=t.incarnation;return n?h(void 0,"writing the topology's phase to the volume",J):e?.phase==="receiving"?KS(t,e):YS(t)?L({
-    phase:"active"},"volume-in-use"):e?qS(t,e):!t.plan.hasServer||t.server.state==="waiting"?L({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",J)}function Hi({
-    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Ze(n))}function YS({data:t,server:e,
-    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function qS(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.
-    record),o=s.find(({phase:u})=>u==="active");if(o)return L({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Hi(t))return h(void 0,"no data is expec\
-    ted",J);let i=qn(t);if(i.length>0)return Ui(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
-    hasServer||n.ordinal!==0)return Uu(t,e)??Ui("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return L({phase:"new",id:s.
-    find(({id:u})=>u!==void 0)?.id??r.unusedId},"proposed");let a=on(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Ui(`the agents at ${a.join(
-    " ")} have not accepted the ID of the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=$e(s);return L({phase:"\
-    receiving",id:e.id,load:c,hasReceived:!0,writer:l},"all-members-agree")}function KS(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
-    Ze),o=s.length===on(n).length,i=s.find(({id:d})=>d===e.id||o);if(i)return L(Rs(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[pt(t)??-1]??"")?.record;return a?.
-    phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...L({...e,load:a.load},"copying the load record"),log:[]}:Uu(t,e)??h(void 0,
-    "receiving",J)}function Uu(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||qn(t).length>0)return;let[r,s]=[n.load??
-    e.load,$e([n,e])];return L({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function Ui(t){return h(void 0,t,J)}function L(t,e){return{
-    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:J,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var XS=5e3,zS=6e4;function Hu(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(an,"no active server");if(n.isSaving)return h(
+    pendingSince,f=p>=yw?Math.max(p,u):p,m=Math.max(Js,r.isStopping?s.grace:0),g=s.strict&&!s.holdsReplies&&n?s.maxLag:m,v={orders:[],needs:{},why:"waiting for the \
+    server's reply",again:va};if(f<g-2*va)return{...v,memory:e};let S=ww(t,e),E={...e,runs:S};return f<g||o-S.since<va?{...v,memory:E}:vf(t,E,{silentMs:Math.round(f),
+    limitMs:g,reason:"unresponsive"})}function vw(t,e,{own:n,isUnloaded:r}){let{plan:s,now:o,server:i,busySince:a,divergedRun:d}=t;return n?.server==="recovering"?"\
+    record-lost":r?n?.isPreparing?"elected-without-its-file":void 0:rt(t)&&b(t)?.master===s.me?"full-sync-failed":d&&d===i.run&&b(t)?.linkUp?"replica-was-writable":
+    a===void 0||!s.strict||!e?void 0:Zr(t)?ee(t).length+1<D(s.servers.length)&&!s.holdsReplies&&o-a>=s.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function vf({
+    now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<gw?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-se\
+    rver"}],log:[y("server-killed",n)]}}function ww({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<Sw?n:{since:t,stalledMs:r}}var te={agents:2e3};function St({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function it({plan:t},e){return e?.
+    role==="replica"&&!t.servers.includes(e.master)}function mn({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function at({phase:t}){
+    return t==="promoting"||t==="active"}function wa({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
+    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Zs(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||wa(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function cr(t,e=Number.
+    NEGATIVE_INFINITY){return mn(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||at(r.record)})}function bf(t){let{record:e,isSaving:n}=t.incarnation;return n?h(void 0,"writing the topology's phase to the volume",te):e?.phase==="receiving"?Rw(t,e):bw(t)?L(
+    {phase:"active"},"volume-in-use"):e?Ew(t,e):!t.plan.hasServer||t.server.state==="waiting"?L({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",te)}function Ea({
+    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!at(n))}function bw({data:t,server:e,
+    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function Ew(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.
+    record),o=s.find(({phase:u})=>u==="active");if(o)return L({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Ea(t))return h(void 0,"no data is expec\
+    ted",te);let i=cr(t);if(i.length>0)return ba(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
+    hasServer||n.ordinal!==0)return Ef(t,e)??ba("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return L({phase:"new",id:s.
+    find(({id:u})=>u!==void 0)?.id??r.unusedId},"proposed");let a=mn(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return ba(`the agents at ${a.join(
+    " ")} have not accepted the ID of the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=qe(s);return L({phase:"\
+    receiving",id:e.id,load:c,hasReceived:!0,writer:l},"all-members-agree")}function Rw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
+    at),o=s.length===mn(n).length,i=s.find(({id:d})=>d===e.id||o);if(i)return L(Zs(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[St(t)??-1]??"")?.record;return a?.
+    phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...L({...e,load:a.load},"copying the load record"),log:[]}:Ef(t,e)??h(void 0,
+    "receiving",te)}function Ef(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||cr(t).length>0)return;let[r,s]=[n.load??
+    e.load,qe([n,e])];return L({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ba(t){return h(void 0,t,te)}function L(t,e){return{
+    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:te,why:e,log:[y("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var Aw=5e3,Mw=6e4;function Rf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(hn,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    an,"the master has an ID for its data set");let c=e.askingSince??r,l=Le(t).map(i).find(Boolean),u=Le(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<XS?h({askingSince:c},
-    "asking",J):{...L({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:an}}if(!s.linkUp)return h(an,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<zS)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(an,"querying the master",J);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?$e([o,c]):o.writer;return{...L({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:an}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var an={};var Vi=700,QS=5e3,JS=10;function Vu(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!$t(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
-    "master";if(ZS(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
+    hn,"the master has an ID for its data set");let c=e.askingSince??r,l=Te(t).map(i).find(Boolean),u=Te(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<Aw?h({askingSince:c},
+    "asking",te):{...L({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:hn}}if(!s.linkUp)return h(hn,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<Mw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(hn,"querying the master",te);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,l=c?.phase==="active"?qe([o,c]):o.writer;return{...L({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:hn}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var hn={};var Ra=700,xw=5e3,Ow=10;function Af(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!qt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    "master";if(Pw(t,e)){let a=i&&r,d=a?[y("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
     !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
-    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:ev(t,e,n,s)}function ZS({results:t,
-    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function ev(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:lt},
-    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>JS){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
+    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Tw(t,e,n,s)}function Pw({results:t,
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Tw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:gt},
+    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Ow){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
      waiting for the replicas to confirm a new write",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.sentinelsRepliedAt??-1/0),p=Math.
-    floor(Vi-(i-u));if(u<=(e.verifiedAt??-1/0)||p<lt)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
-    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:QS,number:f}],needs:d,why:"the lease is renewed"}}var Gu=100,dn=1e3,qu=200,tv=50,nv=1e4,rv=2,sv=.7,Yu=2500;function Ku(t,e,n){let r=b(t);return r?r.role==="master"?ov(t,e,r,n):av(t,e,r):{memory:{maintenance:e.maintenance.
-    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:qu},why:"no server is running"}}function ov(t,{maintenance:e,
-    durable:n},r,s){let o=[],i=[],a=Xu(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(g("priority",
+    floor(Ra-(i-u));if(u<=(e.verifiedAt??-1/0)||p<gt)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
+    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:xw,number:f}],needs:d,why:"the lease is renewed"}}var Iw=1e3,Mf=50,xf="the master's backlog no longer has the missed writes. Raise replicationBacklog";function Of(t){let e=b(t);return x(t)?e?.role==="master"?"t\
+    he server stopped as the master":!e?.isOnDisk||e.loading||e.syncing||e.streamOffset===void 0?"the server stopped before it had synced and written its AOF":t.divergedRun===
+    t.server.run?"a client had made the replica writable":ee(t).some(({server:r,canServe:s})=>r==="running"&&s)?void 0:"no other server kept running":"the topology \
+    was read-only"}function Pf(t,e){let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!nt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].
+    includes(n.replicationId)?n.offset+1<(e.backlogStart??1/0)&&(o=xf):o="the master has restarted, or has changed more than once, since the snapshot"),n&&o===void 0?
+    {substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function lr(t,e){return e!==void 0&&rt(t)&&b(t)?.linkDownMs===1/0}function Tf(t,e){let n=b(
+    t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&
+    r==="snapshot"){let d=[y("full-sync-needed",{},xf)];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(
+    e,"waiting for the first sync",{own:Mf});let o=t.now-s>=Iw,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:Mf}),
+    orders:i}}var If=100,yn=1e3,_f=200,kw=50,_w=1e4,Nw=2,Cw=.7,kf=2500;function Nf(t,e,n){let r=b(t);return r?r.role==="master"?Lw(t,e,r,n):Fw(t,e,r):{memory:{maintenance:e.maintenance.
+    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:_f},why:"no server is running"}}function Lw(t,{maintenance:e,
+    durable:n},r,s){let o=[],i=[],a=Cf(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(y("priority",
     {value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&o.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let p=s,f=d&&
-    Ce(t)-d.at>=dn*sv,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
-    nv,S=!d||d.epoch!==p||y||f&&r.changes!==d.changes||v,A=d?.epoch!==p||r.offset>d.offset;S&&A&&m.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:p,offset:r.offset,
-    id:t.incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+rv,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"\
-    master",file:a.holds,mark:d},durable:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=iv(t)?tv:dn;return{memory:l,orders:o,needs:{own:dn,sentinels:u},why:c,log:i}}function iv({
-    now:t,plan:e,sentinels:n}){let r=_(n.get(e.nearest),t-Yu);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=_(s,t-Yu);return o!==void 0&&o.epoch<r.epoch})}
-    function av(t,{maintenance:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?dn:qu,nearest:dn},{raisedAt:c}=e,l=Xu(t.plan,e,r,i);return s.
-    push(...l.orders),i&&(t.promoteOrdered&&s.push({do:"forget-promote"}),r.priority===0&&(c===void 0||Ce(t)-c>=dn/2)&&(s.push({do:"set-priority",value:Gu}),o.push(
-    g("priority",{value:Gu,reason:"in-sync"})),c=t.now)),{memory:{maintenance:{role:"replica",file:l.holds,raisedAt:c},durable:n.seenAsMaster?{...n,seenAsMaster:!1}:
-    n},orders:s,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function Xu({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e===
-    "outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||
-    !n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"\
-    complete"}:{orders:[],holds:void 0}}var dv=2e3,Qu=1500;function Gi({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Ju(t,e){let{plan:n,now:r,server:s,
-    data:o,promoteOrdered:i}=t,a=S=>({...h(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
-    "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
-    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=Kd(n.
-    ordinal,n.servers.length,c),u=d?0:Gi(t),p=n.strict&&n.syncsWrites;if(!p&&O(t)){let S=N(t,r-Qu);if(S.answered<D(n.sentinels.length))return a(Pr(t,S.answered));c.
-    some(({isLeading:A})=>A)||(u=Math.max(u,S.epoch))}let f=r-s.since<dv&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
-    lost its record, so the agent needs a report from every other server. It is waiting for ${Re(l)}. ${On}`);let m=Xd(c,u),y=[{do:"save-record",record:m}];i&&y.push(
-    {do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:y,log:[g("record-created",{epoch:m.term.epoch,reason:v})]}}
-    function Zu(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Qu,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=($=-1)=>$>i.epoch||d&&$===
-    i.epoch;if(n.strict||!O(t))return zu;let l=N(t,a),u=xr(t,l.master);if(!c(l.epoch)||l.epoch>=Di||u===void 0)return _(t.sentinels.get(n.nearest),a)?zu:cv;let p={sentinels:100,
-    servers:100,own:100},f=W(t,u),{epoch:m}=l,y=l.votes>=D(n.sentinels.length)&&M(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:$})=>$.epoch===
-    m&&$.master===u);if(!y&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,A]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
-    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&A!==void 0&&!w?{run:A,replicationId:S.replicationId,position:Vn(o,n.ordinal,{run:A,info:S})??Hn(o,n.ordinal,
-    Ln(t))}:void 0,G={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Ee,epoch:m},term:G,joinedWith:P},`adopting th\
-    e master ${f}`)}var zu=h(void 0,"the Sentinels report no newer master"),cv=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var lv=100,uv=500,pv=1e3;function ep(t,e,n,r,s){let{now:o,plan:i}=t,a=mv(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
-    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Ce(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    Ki(t,d,a.role);if(l&&Yi(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&hv(t,d,n)){let m=a.changedAt??o;if(Yi(n,a.role)&&o-m<i.
-    failoverTimeout||!yv(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=fv(t,n,r);if(u)return h(a,u);
-    let p=n.kind==="follower"?W(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function fv(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return K(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function mv({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>uv;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
-    void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+lv}}function hv(t,e,n){let{strict:r,me:s}=t.plan;return!r&&O(t)&&!Tn(e,s)&&!Ki(t,e,n)}function yv(t,e,n){let r=Math.max(n,t.now-pv),s=N(t,
-    r);return s.answered>=D(t.plan.sentinels.length)&&s.epoch<=e&&!Or(t,r)}function qi(t,e){return t.pending===void 0&&Yi(e,t.role)}function tp(t,e,n){let r=b(t);if(!(!r||
-    r.loading||!qi(e,n)))return Ce(t)>=(e.since??1/0)&&Ki(t,r,n)?r:void 0}function Ki(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Tn(e,t.plan.me)}function Yi(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
-    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var gv=100,Sv=150;function np(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ce(t);if(o.length<r.size&&zd(s,[...r.values()].map(({report:u})=>u)))
-    return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=ei(i,a),c=u=>u.choice&&Rn(u.ballot,d),
-    l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function rp(t,e,n,r,s){if(!n)return wv(t,e,
-    s);let{ballot:o,choice:i,record:a}=n,d=bv(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",Ev(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.
-    staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",ep(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?Rv(t,n,p,u):void 0,m=f?.stream&&s.add("scan",Av(t,
-    n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Hn(a,-1,Ln(t)).file});let y=s.add("adoption",Zu(t,n)),v=t.isSavingRecord?void 0:y??Mv(t,n,u,f);v&&s.add(
-    "record",xv(t,a,v));let S=Pv(t),A=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&qi(p,u),P=i!==void 0&&Et(n)&&(!f||Mr(f,i.position)),G={ordinal:n.
-    ordinal,size:n.size,address:t.plan.me,server:S,canServe:Tv(t,r),ballot:o,position:An(n)&&vv(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,
-    isPreparing:P?A:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&Ov(t,a)},{replaced:$}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:$,
-    isDeposed:c,report:sp(G,e.report)}}function vv(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===O(t)&&t.incarnation?.record?.phase!=="promoti\
-    ng"}function wv(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",Ju(t,n.nextNumber));let r=t.epochRecord?0:Gi(t),s=e.report?.ballot===Ee&&e.report.
-    term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Ee,term:s?e.report.term:{epoch:r,isWritable:!0,
-    startOffset:0},membership:Fd,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Ee,role:{},report:sp(o,e.report)}}function bv(t,e){let n=Ud(e,t.server.run);
-    if(n.kind!=="leader"||!n.isWritable)return n;if(!O(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||Tn(r,t.plan.me)&&r.replicationId===e.record.
-    joinedWith?.replicationId?n:{kind:"sealed",epoch:n.epoch,staysMaster:!1}}function Ev(t,e,n){let{now:r,plan:s}=t;if(Et(e)||!O(t))return h({staysMaster:!1},"demot\
-    ing the server");let o=Rt(e);if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=N(t,i.at),c=a>=
-    o.epoch&&d>=D(s.sentinels.length),l=r-i.at;if(!c&&l<gv&&!i.hasRedirected){let f={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for\
-     the announcement",f),again:20}}let u=t.isProxied===!0&&l<Sv;return{...h({staysMaster:u,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:u&&!i.
-    hasRedirected?[{do:"drop-clients"}]:[],again:10}}function Rv(t,e,n,r){let{record:s,ordinal:o}=e,{state:i,run:a}=t.server,d=Hn(s,o,Ln(t));if(i==="waiting")return d;
-    let c=tp(t,n,r);if(!(!c||a===void 0||Kr(t)))return Vn(s,o,{run:a,info:c})??d}function Av(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.
-    isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return h(
-    void 0,"not needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function Mv(t,e,n,r){if(n.
-    kind!=="sealed")return qd(e);let{plan:s,server:o}=t,i=b(t),a=Wd(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Vd(e,d,s.strict&&
-    s.syncsWrites)??Gd(e,d)}function xv(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(Su(r.ordinal,e,n)&&n.joinedWith?.position.epoch&&a.
-    push({do:"keep-files",folder:`replaced-in-epoch-${o}`}),n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.run?"demot\
-    e":"follow";d.push(g(c,{newMaster:W(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let l of["i\
-    ncomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{
-    unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{
-    do:"save-record",record:n}],log:d}}function Ov(t,e){let[n,{run:r}]=[b(t),t.server];return!n?.linkUp||r===void 0?!1:Vn(e,t.plan.ordinal,{run:r,info:n})?.epoch===
-    e.term.epoch}function Pv(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":Jd(t)?
-    Ce(t)<e.since?"loading":"down":t.busySince!==void 0?Tr(t)?"busy":"unresponsive":re(C(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function Tv(t,{
-    isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===!1;return!e&&!s&&!t.isGatewayDown}function sp(t,e){if(!e)return t;for(let n in t){let r=n;
-    if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var Iv=350,kv=Vi+200,_v=3e3,As=50,Nv=10,Cv=200;function op(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in thi\
-    s topology");let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?xn+100:Iv,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
-    e.master||s-o.renewedAt<d)return h({master:a,since:c},"the master is reachable",{lease:d});if(Ms(e))return h(e,"the master's node was reported as lost",ip);if(e.
-    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<_v?h(e,"the master's lease is too new to be used for node loss det\
-    ection"):Lv(t,e,a,s-o.renewedAt,n)}function Lv(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==
-    void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({
-    at:y})=>i-y>=Cv).length;if(r>=kv&&l>=Nv)return{memory:{...e,declaredLostAt:i},orders:[],needs:ip,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.
-    round(r),attempts:d.length})],again:As};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<As)return{...h(e,u),again:As-(i-p)};let f=s(),
-    m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:As}}var ip={
-    sentinels:50,own:50};function Ms({declaredLostAt:t}){return t!==void 0}var Dv=6e3,ap=1e4,Fv=500;function dp(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(cp,"no server");let a=Xi(t,e),d=b(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=Fv||!c&&a.pausedAt!==
-    void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"?o.downAfter+Dv:Math.max(ap,o.grace-ap),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:y,
-    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var cp={mayBePaused:!1};function Xi({results:t,
-    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:cp}var jv=2e3,$v={own:0,servers:0};function kt({observed:t,nextNumber:e},n){let r=e();return{...Be({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function ye({observed:t,receivedAt:e},n,r){return t.now-e<jv?Be({},r):T(n,r)}function Be(t,e){return{memory:t,orders:[],needs:$v,why:e,again:20}}function T({
-    order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}function lp(t){return t.order==="writer"||t.order==="allow-start"}function up(t,e){return!(e.order==="writer"&&!ut(e.writer))&&!t.observed.incarnation.isSite?T(
-    e,"This pod's topology has no 'standbyOf'."):e.order==="writer"?Bv(t,e):T(e)}function Bv(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(ju(s,r.writer))
-    return T(e);if(!$u(s,r.writer))return T(e,"The role of the topology was changed by another request.");if(H(r)&&o!=="fenced")return T(e,ws);let i=d=>({...L(d,`ro\
-    le-${o}`),memory:{}});if(r.phase==="active")return o==="standby"?T(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:zi(r,s));
-    let a=ut(s)?n.isHead:o!=="active";return r.phase!=="receiving"||!a?T(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?Wv(
-    t,e)??i({...Kn(n,r),writer:s}):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function Wv(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=M(
-    C(n),r.command?.sentAt??s);if(!(i?.master===o&&!i.loading))return r.command?Be(r,"detaching from the bridge"):!i||i.loading?ye(t,e,"The head is not running, or \
-    is loading its data."):kt(t,a=>({do:"set-feeder",number:a}))}function zi({id:t},e){let n=e.migration&&e.follows;return{phase:"receiving",id:t,hasReceived:!0,load:n===
-    void 0?void 0:{source:n,state:"complete"},writer:e}}function Kn({epochRecord:t},e){let n=e.writer&&Bu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var Uv=500;function pp(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",J);if(t.promoteOrdered)
-    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||Wi(t,e.promotedIn))return L(
-    {...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===!1&&r.term.epoch>i,l=$e([...n.peers.values()].map(u=>u.record));
-    return!c||n.peers.size===0?s:L({...d,phase:"receiving",writer:l},"promotion-superseded")}function fp(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
-    n.pending)return h(void 0,"not ordered");let s=M(C(t),r-Uv),o={...h(void 0,"promoting",{own:20}),again:20};if(ne(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
-    return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (th\
-    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(Je(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0};
-    return L(Kn(t,{...e,writer:i}),"manual-promotion")}function mp(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??
-    ce(t).find(({isLeading:i})=>i)?.term,o=W(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.
-    epoch}}}function hp(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)return T(e,"Only the head of a read-only topolo\
-    gy accepts this order.");if(!s.command){let l=M(C(n),o);if(!l||l.loading)return ye(t,e,"The head is not running, or is loading its data.");let u=Xn(e.keys,Qi(r)||
-    l.keys);return u||i===void 0?T(e,u):kt(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);if(a===void 0)return Be(s,"keeping the dum\
+    He(t)-d.at>=yn*Cw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),g=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
+    _w,S=!d||d.epoch!==p||g||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:p,offset:r.offset,
+    id:t.incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+Nw,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"\
+    master",file:a.holds,mark:d},durable:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Dw(t)?kw:yn;return{memory:l,orders:o,needs:{own:yn,sentinels:u},why:c,log:i}}function Dw({
+    now:t,plan:e,sentinels:n}){let r=N(n.get(e.nearest),t-kf);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=N(s,t-kf);return o!==void 0&&o.epoch<r.epoch})}
+    function Fw(t,{maintenance:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?yn:_f,nearest:yn},{raisedAt:c}=e,l=n.restart?.substitute===
+    "snapshot"&&!xt(r,t.plan.me),u=lr(t,n.restart)&&!l,p=Cf(t.plan,e,u?{...r,isOnDisk:!0}:r,i);return s.push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-p\
+    romote"}),r.priority===0&&(c===void 0||He(t)-c>=yn/2)&&(s.push({do:"set-priority",value:If}),o.push(y("priority",{value:If,reason:"in-sync"})),c=t.now)),{memory:{
+    maintenance:{role:"replica",file:p.holds,raisedAt:c},durable:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:s,needs:d,why:i?"replica in sync":"replica not in s\
+    ync",log:o}}function Cf({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e===
+    "copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],
+    holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var jw=2e3,$w={own:0,servers:0};function $t({observed:t,nextNumber:e},n){let r=e();return{...Ke({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function we({observed:t,receivedAt:e},n,r){return t.now-e<jw?Ke({},r):T(n,r)}function Ke(t,e){return{memory:t,orders:[],needs:$w,why:e,again:20}}function T({
+    order:t},e){let n=[e?y("order-refused",{order:t},e):y("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
+    one",log:n}}function Lf(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)return T(e,"Only the head of a read-only topolo\
+    gy accepts this order.");if(!s.command){let l=O(_(n),o);if(!l||l.loading)return we(t,e,"The head is not running, or is loading its data.");let u=ur(e.keys,Aa(r)||
+    l.keys);return u||i===void 0?T(e,u):$t(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);if(a===void 0)return Ke(s,"keeping the dum\
     p");if(a!=="done")return T(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||d.replaces.dump||!H(r))return T(e);let c={
-    ...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...L({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}function Xn(t,e){return sn({kept:{name:"\
-    the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Qi(t){return H(t)?t.load?.replaces?.keys:0}function yp(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return T(e,"This pod's topology has no 'backup'\
+    ...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...L({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}function ur(t,e){return fn({kept:{name:"\
+    the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Aa(t){return H(t)?t.load?.replaces?.keys:0}function Df(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return T(e,"This pod's topology has no 'backup'\
      setting.");if(H(r))return T(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return T(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
-    r.writer.role!=="active")return T(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=ne(n).filter(({server:m})=>m!=="recove\
-    ring");if(d.some(({isLeading:m})=>m))return T(e,"Another server is the master or the head.");if(!be([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return ye(
-    t,e,"A restore needs a majority of the servers.");let c=M(C(n),s);if(!c&&n.server.state==="running")return ye(t,e,"The server does not reply.");let l=c?.loading?
-    void 0:c?.keys,u=Xn(e.keys,l);if(u)return T(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l},f={source:e.source,state:"loading",replaces:p};return{...L(vp(r,{id:i.
-    unusedId,load:f}),"restore-started"),memory:{}}}function gp(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins or expires",r?J:
-    void 0);if(!e||n)return s;let i=Ji(t).filter(c=>H(c)&&c.id!==e.id).find(c=>Hv(t,c)||wp(t,c));if(i)return L(vp(e,i),"restore-joined");let a=H(e)?e.load?.replaces:
-    void 0,d=a&&Vv(t,a);return!d||d.id===e.id||H(d)?s:L({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Sp(t){let{record:e,peers:n}=t.incarnation;
-    if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,peers:r}}}
-    function vp(t,{id:e,load:n}){return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Ji({plan:t,incarnation:e}){return t.servers.
-    flatMap(n=>e.peers.get(n)?.record??[])}function Hv(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{},a=r.peers.get(n.servers[pt(
-    t)??-1]??"")?.record===e;return o===r.record?.id&&s!==void 0&&(s.term.epoch<=i||a)}function wp(t,{id:e,phase:n}){return Ji(t).filter(s=>s.id===e&&s.phase===n).length>
-    t.plan.servers.length/2}function Vv(t,e){let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Ji(t).filter(({phase:d})=>d==="active"||d==="receiving").
-    find(d=>wp(t,d));let o=r?.term;if(o?.master===void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.
-    peers.get(n.servers[o.master]??"")?.record;return i?.phase===(o.isWritable?"active":"receiving")?i:void 0}var Gv=4e3,Rp="The head has no link to the feeder (the process that imports data).";function Ap(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Gv;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
-    i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?T(i):{...h({},"promoting",{nearest:10}),
-    again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return T(i);if(!t.isHead&&pt(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return Be({},"becoming the head");let c=Yv(t,s,r);if(c)return T(i,c);let l=Kv({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?T(i,"The order timed out."):l}function Yv(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?qv(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:pu)}function qv(t,e,n){if(e.
-    phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
-     accepts this order.";let[r]=[...t.incarnation.peers].find(([,a])=>Ze(a.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=ut(s)?s:void 0;if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state==="complete"&&qn(t).length>1)return"Several memb\
-    ers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?ws:void 0;if(o&&!(n.order==="attach"&&o.role===
-    "standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";if(n.
-    order==="promote"&&Bi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Bi(s)}.`}function Kv(t,e){if(lp(e))return up(t,e);switch(e.order){case"\
-    attach":return Xv(t,e);case"record":return zv(t,e);case"promote":return Qv(t,e);case"restore":return yp(t,e);case"replace":return hp(t,e)}}function Xv(t,e){let{
-    record:n}=t;if(ut(n.writer)&&!H(n))return bp(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){if(o.source!==r)return T(e,`The topology ho\
-    lds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.state!=="loading"||o.source!==r)return Op(
-    n,{source:r,state:"loading"});return Mp(t,e)??bp(t,e)}function Mp(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.state==="complete"||s.command)return;let o=Le(
-    n).find(a=>{let d=n.incarnation.peers.get(a);return d?d.record.load?.state==="complete":!H(r)});if(o===void 0)return;let i=n.plan.servers.indexOf(o);return ye(t,
-    e,`The agent of server ${i} has not recorded the state of the import.`)}function bp(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.command){let d=M(C(n),
-    t.receivedAt);return!d||d.loading?ye(t,e,"The head is not running, or is loading its files."):kt(t,c=>({do:"set-feeder",feeder:{host:s,port:o},number:c}))}let i=n.
-    results.get(r.command.number);return i!==void 0&&i!=="done"?T(e,"The head did not accept REPLICAOF."):i==="done"&&Je(n,M(C(n),r.command.sentAt))?T(e):Be(r,"atta\
-    ching")}function zv(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(xp(r,e.load))===JSON.stringify(r))return Mp(t,e)??T(e);if(e.load.state==="com\
-    plete"&&r.load?.state!=="complete"){let o=M(C(n),s);if(!o||!Zi(o))return ye(t,e,Rp)}return Op(r,e.load)}function Qv(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t;
-    if(r.load?.state!=="complete")return T(e,"The load is not complete.");if(!s.command){let d=M(C(n),o),c=d&&Zi(d)?Ep(n,d,e.offset,o):Rp;if(c)return ye(t,e,c);let l=Xn(
-    d?.keys??0,Qi(r));return l?T(e,l):kt(t,u=>({do:"set-feeder",number:u}))}let i=M(C(n),s.command.sentAt);if(!i||Je(n,i))return Be(s,"detaching from the feeder");let a=Ep(
-    n,i,e.offset,o);return a?T(e,a):{...L(Kn(n,{...r,promotedOffset:e.offset}),"feeder-request"),memory:s}}function Ep(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||
-    e.offset<n)return`The head has not reached offset ${n}.`;let i=Le(t).filter(d=>{let c=M(t.servers.get(d),r);return!e.replicas.some(u=>u.address===d&&u.online)||
-    !c||!Zi(c)||c.offset<n||c.priority<=0}),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${s.servers.indexOf(a)} is not in sync at\
-     offset ${n}.`}function Zi({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function xp(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Op(t,e){
-    let n=[g("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:xp(t,e)}],needs:{},why:"saving",log:n}}var Jv=1500,Zv="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
-     the other site is gone for good",ew="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Pp(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!O(t)?!0:ce(t).some(({ballot:o})=>!o.isWritable)}function Tp(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",J);if(!e||e.phase==="new"||n)return r;let s=tw(t,e),o=$e([e,...s]);if(!o||o===e.writer)
-    return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Ze(e)||a&&H(d)?{...L({...e,writer:o},i),log:[]}:a?L(Rs(t,e,d),i):L(zi(e,
-    o),i)}function tw(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),d=s?.
-    term.master??-1,l=ce(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Ip(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!nw(t,a.record)),s=$e([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Ze(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function nw({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function kp(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !ut(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!O(t))return;if(!n.isSite)return{...h(e,Zv),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Le(t).some(i=>M(t.servers.get(i),s-Jv)))return{...h(e,ew,{servers:200}),again:100}}var rw=3e4;function _p(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Pp(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",gp(c));let l=Ip(Sp(c)),u=()=>r.hasOrdered("save-incarnation")?sw(l):l;a&&r.add("writer",Tp(
-    u())),o?.phase==="promoting"?r.add("promotion",pp(u(),o)):o?.phase!=="active"&&r.add("phase",Wu(u()));let p=r.add("feeder-order",Ap(u(),e.feederOrder,r.nextNumber));
-    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",fp(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",ow(l,e.feederLostAt))})}function Np({
-    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Hi({incarnation:t})}function sw(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
-    function ow(t,e=t.now){let n=b(t);if(!t.isHead||!Je(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<rw)return h(
-    e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var iw=1e3,aw=1e3,Cp=3e4,dw=8,xs=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=cw();names=[];reasons=[];again=iw;nextNumber=()=>(this.numbers++,
-    this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
-    needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
-    again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
-    reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-o>=aw&&e-a>=Cp,c=e-(i[0]?.at??s)>=Cp;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).
-    slice(0,dw-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
-    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new ea(e,n,s,r,l,a,o,i)}},ea=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
-    needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
-    this.names.map((e,n)=>[e,this.reasons[n]]))}};function cw(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var ra=5e3,lw=1e4,uw=500;function Lp(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<ra?
-    {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?Dp(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    pw(t,Os(e,{adoptingSince:o,startedAt:void 0}),o)}function pw(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=yw(t,i?
-    a:o??n);if(d.asking!==void 0)return i?ta(e):na(e,`querying ${d.asking}`,{sentinels:200});let c=N(t,i?a:o??a,s.nearest),l=c.answered===0?mw(d):void 0;if(l!==void 0)
-    return na(e,l,{sentinels:500});let u=fw(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return ta(Os(e,{adopted:u,
-    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,lw)+1e3;return{...ta(Os(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
-    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return hw(t,Os(e,gw),u,c.answered)}function fw(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
-    epoch:n}:t}function mw({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
-    ach other's certificates":void 0}function hw(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
-    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return Dp(t,e,n?.master??o.servers[0],a,
-    d)}function Os(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function na(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function ta(t){return na(t,
-    "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:uw})}function yw(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
-    for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=_(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(re(
-    s,t.now))n.someUnreached=!0;else if(Ne(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var gw={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Dp(t,e,n,r,s){let o=t.sentinelState.
-    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
-    durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
-    log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Sw=1e4,vw=3e3;function Fp(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Lp(t,e):bw(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
-    el in this pod"}}function ww(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<ra?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
-     was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
-    g("sentinel-killed",{limitMs:Es,reason:"unresponsive"})]}}function bw(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Es)return ww(t,e);let d=_(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
-    orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.durable.patient?300:1e3}:
-    {nearest:300,replicas:1e3},u={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&
-    (u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.durable.patient&&Ew(t,d,c,u),{memory:u.sentinel===e.sentinel&&
-    u.durable===e.durable?e:{sentinel:u.sentinel,durable:u.durable},orders:u.orders,needs:l,why:u.why,log:u.log}}function Ew(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
-    sentinel,a=!e.met&&Aw(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
-    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=Sw;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Rw(s,r);return}r.durable={...r.
-    durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentin\
-    el did not reach the master within its startup grace period"}function Rw(t,e){let{masterRepliesSince:n,reconnectAfter:r=vw}=e.sentinel;n===void 0?e.sentinel={...e.
-    sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
-    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Aw({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
-    e-(r.answeredAt??-1/0)<2500}var Mw=5e3,xw=1500;function jp(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(sa,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
-    if(i>=r.since&&s-i<Mw)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(sa,`${o.fault}`);let a=n&&Ow(t,n),d=o.there&&o.fault!==void 0&&
-    n?.choice?.position.epoch!==0;if(!n||!(Et(n)&&!d||a!==void 0||!O(t)))return{...h(sa,oa,{servers:200,sentinels:200}),again:200};let c=Tt(t)?[]:[{do:"set-fact",fact:"\
-    incomplete",holds:!0}];c.push({do:"start-server",setAside:o.fault!==void 0});let l={epoch:n.ballot.epoch,movedAside:o.fault&&`damaged-file (${o.fault})`},u=[Et(
-    n)?g("start-master",l):g("start-replica",{master:a,...l})];return{...h({startedAt:s},"starting the server"),orders:c,log:u}}var oa="there is no master yet",sa={};
-    function Ow(t,e){let n=Rt(e)?.master,r=W(t,n);if(r===void 0||n===e.ordinal)return;let s=M(t.servers.get(r),t.now-xw);return K(t,n)?.isLeading||s?.role==="master"?
-    r:void 0}var $p="/switchover";var aa=3e3,Wp=100,Pw=1e3,Tw=5e3,Iw=150,kw=15e3,_w=3,Nw=1500,Cw=4;function Up(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
-    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&O(t),f=(S,A)=>{let w=u?.term.
-    epoch??0;return Bp(t,d,{cause:S,request:A,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=Fw(
-    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):da(d,{id:r.id,outcome:"refused",reason:S})}if(c)return Bp(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
-    "pod-stopping"):Lw(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&ki(t,u.term.epoch)?d.downSince??
-    i:void 0,v=Dw(t,u,y);return v?f(v):h(y===d.downSince?d:{...d,downSince:y},"no switchover")}function Lw(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
-    epoch&&n.server==="running")&&r<aa?We(e,"waiting for the election",{}):Yp(t,h(e,"not master"))}function Dw(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&ne(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=_(a,s-Nw);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Hp({current:t},e){if(!(!t||t.phase==="preflight"||e.
-    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function zn({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function Fw({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
-    chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Bp(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?Bw(t,d,r):r?.isLeading?n.phase==="preflight"?jw(t,d):n.
-    phase==="catch-up"?$w(t,d,o):n.phase==="votes"&&s?We({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<aa?We(d,"starting \
-    the election",{}):et(t,d,"too few Sentinels or agents are reachable for an election"):et(t,d,"the server has exited")}function jw(t,e){let{now:n,plan:r}=t,{current:s}=e,
-    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<aa?We(S,v,{own:20,servers:20,sentinels:20}):et(t,e,v),c=C(t),l=M(c,o);if(!c||!l)return d("the master does not reply");
-    if(i&&s.elections===0){let v=N(t,o);if(v.answered<D(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)
-    return et(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=Wp?s.checkpoint:{offset:l.
-    offset,at:c.infoAt},m=Vp(t,s).map(v=>Gp(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
-    {...e,current:{...s,checkpoint:p}})}return{...We({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[g("switchover-started",{from:r.me,
-    reason:a})]}}function Vp({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Gp(t,e,n,r,s){let o=`server ${e}`,
-    i=t.servers.get(t.plan.servers[e]),a=M(i,r);if(!a||Ne(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
-    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=K(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${Wp} ms behind the mast\
-    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function $w(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:M(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Vp(t,s),c=d.find(u=>Gp(t,u,o,n,o.offset)===void 0),l=d.find(u=>K(
-    t,u)?.canServe&&K(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=Iw))return We({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
-    {})}let a=s.cause==="pod-stopping"||n===void 0?Tw:Pw;return i<a?We(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):et(t,e,`the replica di\
-    d not catch up within ${a/1e3} s`)}function Bw(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
-    if(S>=_w)return et(t,e,"this server was elected again");let{cause:A,request:w}=i;return We({...e,current:{cause:A,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
-    "trying again",{})}let c=W(t,d),l=N(t,i.since),u=l.epoch>i.epoch&&l.votes>=D(o.sentinels.length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===
-    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?et(t,e,"the server has exited"):r-i.since>=kw?et(t,e,"the election did no\
-    t finish in time"):We({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
-    return et(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?da(y,{id:f.id,outcome:"switched",master:d,
-    writesPausedMs:m}):We(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function et(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
-    "aborted":"refused";if(e.request)return da(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
-    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Yp(t,{...h(n,r),log:i})}function Yp({server:t},e){return{...e,memory:{...e.
-    memory,stopping:{run:t.run}},orders:[{do:"release-hook"}]}}function da(t,e){let n=[e,...t.results??[]].slice(0,Cw),r=e.outcome==="switched"?[]:[g(`switchover-${e.
-    outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function We(t,e,n){return{...h(t,e,n),again:20}}function qp(t,e){let n=new xs(e.numbers),r={...e};r.receiving=_p(t,r.receiving,r.member.report,n);let s=Np(t);s||(t.plan.hasServer&&(Ww(t,r,n),Uw(t,r,n)),Vw(t,r,
-    n));let o=s?n.reasonOf("phase"):Gw(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function Ww(t,e,n){let{nextNumber:r}=n,
-    {report:s}=e.member;e.pause=Xi(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",op(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
-    on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",Up(t,e.switchover,a));let d=np(t,e.member);if(d&&s){let p={member:d,
-    own:s,switchover:Hp(e.switchover,s),isNodeLost:Ms(e.nodeLoss)},{failover:f,ballot:m,choice:y}=n.add("failover",xu(t,e.failover,p,n));e.failover=f,(m||y)&&(d={...d,
-    ballot:m??d.ballot,choice:y})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0;e.member=rp(t,e.member,d,{pausedAt:o,isStopping:c},n),e.start=n.add(
-    "start",kp(t,e.start)??jp(t,e.start,d));let{report:l}=e.member;if(!l)return;n.add("forced-promotion",gu(t,l)),e.announcement=n.add("announcement",su(t,e.announcement,
-    l));let u=ou(t,e.sentinelPromotion,l,r);e.sentinelPromotion=n.add("sentinel-promotion",u)}function Uw(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;
-    n.hasOrdered("start-server")&&(e.durable={...e.durable,seenAsMaster:!1,fenced:!1});let i=o===!0||zn(e.switchover);Object.assign(e,n.add("fence",Iu(t,{fence:e.fence,
-    durable:e.durable},!i)));let a=!i&&!e.durable.fenced,{lease:d,mustFence:c}=n.add("lease",Vu(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.durable={...e.durable,fenced:!0}),
-    e.pause=n.add("pause",dp(t,e.pause,Hw(e),r));let l=e.pause.mayBePaused;l!==e.durable.paused&&(e.durable={...e.durable,paused:l});let u=s?.isLeading&&!l?s.term.epoch:
-    void 0,p={maintenance:e.maintenance,durable:e.durable};Object.assign(e,n.add("maintenance",Ku(t,p,u))),e.hang=n.add("hang",Du(t,e.hang,e.durable.seenAsMaster,s?.
-    server==="recovering")),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incarnation-id",Hu(t,e.incarnationId)))}function Hw({switchover:t,member:e,durable:n}){
-    return zn(t)?"switchover":e.isDeposed?"deposed":n.fenced?"fenced":void 0}function Vw(t,e,n){if(!O(t)){let d=h(void 0,"no Sentinel runs while the topology is rea\
-    d-only");n.add("sentinel",t.sentinel.state==="running"?{...d,orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",lu(t,e.clientRedirect));
-    let r={sentinel:e.sentinel,durable:e.durable},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because \
-    the other side of the partition may have a master"):Fp(mp(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,
-    isNodeLost:Ms(e.nodeLoss)};e.downAfter=n.add("down-after",tc(t,e.downAfter,a)),e.busyLoop=n.add("busy-loop",au(t,e.busyLoop))}function Gw(t,e,n){if(!t.plan.hasServer)
-    return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&O(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;
-    if(r&&n.reasonOf("start")!==oa)return n.reasonOf("start");if(!(!r&&!Qn(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function Qn({failover:t,switchover:e}){
-    return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var Yw=5e3;function Kp(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-Yw,n??t.server.since),
-    o=Ce(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=N(t,s);return i===t.plan.me&&a>=D(t.plan.sentinels.length)}var qw=250,Ps=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
-    this.nonce=e.randomId(),this.observed={mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,record:c,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:pt(n),attached:Je(n,b(n)),lacksSentinel:r};
-    return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
+    r.writer.role!=="active")return T(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=ee(n).filter(({server:m})=>m!=="recove\
+    ring");if(d.some(({isLeading:m})=>m))return T(e,"Another server is the master or the head.");if(!Pe([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return we(
+    t,e,"A restore needs a majority of the servers.");let c=O(_(n),s);if(!c&&n.server.state==="running")return we(t,e,"The server does not reply.");let l=c?.loading?
+    void 0:c?.keys,u=ur(e.keys,l);if(u)return T(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
+    ...L(Bf(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Ff(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?te:void 0);if(!e||n)return s;let i=xa(t).filter(c=>H(c)&&c.id!==e.id).find(c=>Bw(t,c)||Wf(t,c));if(i)return L(Bf(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&Ww(t,a);return!d||d.id===e.id||H(d)?s:L({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function jf(t){let{record:e,peers:n}=t.
+    incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
 immutable: true
 ---
 apiVersion: v1
@@ -1106,36 +1101,300 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-351a1211
+  name: observed-agent-451856b9
 data:
   agent.cjs.part2: |
+    peers:r}}}function $f({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    missed:r}}}function Ma({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Bf(t,{id:e,load:n}){
+    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function xa({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
+    record??[])}function Bw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[St(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Wf(t,{id:e,phase:n}){return xa(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Ww(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return xa(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Wf(t,d));let o=r?.term;if(o?.master===
+    void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
+    phase===(o.isWritable?"active":"receiving")?i:void 0}var Uw=2e3,Hf=1500;function Oa({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Vf(t,e){let{plan:n,now:r,server:s,
+    data:o,promoteOrdered:i}=t,a=S=>({...h(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
+    "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
+    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=pl(n.
+    ordinal,n.servers.length,c),u=d?0:Oa(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=C(t,r-Hf);if(S.answered<D(n.sentinels.length))return a(Hr(t,S.answered));c.
+    some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Uw&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
+    lost its record, so the agent needs a report from every other server. It is waiting for ${ke(l)}. ${Un}`);let m=fl(c,u),g=[{do:"save-record",record:m}];i&&g.push(
+    {do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:g,log:[y("record-created",{epoch:m.term.epoch,reason:v})]}}
+    function Gf(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Hf,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=($=-1)=>$>i.epoch||d&&$===
+    i.epoch;if(n.strict||!x(t))return Uf;let l=C(t,a),u=Jr(t,l.master);if(!c(l.epoch)||l.epoch>=ya||u===void 0)return N(t.sentinels.get(n.nearest),a)?Uf:Hw;let p={sentinels:100,
+    servers:100,own:100},f=W(t,u),{epoch:m}=l,g=l.votes>=D(n.sentinels.length)&&O(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:$})=>$.epoch===
+    m&&$.master===u);if(!g&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,E]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
+    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:zr(S),position:Dn(o,n.ordinal,{run:E,info:S})??Ln(o,n.ordinal,qn(t))}:
+    void 0,G={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Ie,epoch:m},term:G,joinedWith:P},`adopting the master\
+     ${f}`)}var Uf=h(void 0,"the Sentinels report no newer master"),Hw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Vw=100,Gw=500,Yw=1e3;function Yf(t,e,n,r,s){let{now:o,plan:i}=t,a=Kw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(He(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
+    Ia(t,d,a.role);if(l&&Pa(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Xw(t,d,n)){let m=a.changedAt??o;if(Pa(n,a.role)&&o-m<i.
+    failoverTimeout||!zw(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=qw(t,n,r);if(u)return h(a,u);
+    let p=n.kind==="follower"?W(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
+    master:p,wasMaster:d.role==="master",number:f}]}}function qw(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return z(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function Kw({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Gw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
+    pending:void 0,since:t+Vw}}function Xw(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!xt(e,s)&&!Ia(t,e,n)}function zw(t,e,n){let r=Math.max(n,t.now-Yw),s=C(t,
+    r);return s.answered>=D(t.plan.sentinels.length)&&s.epoch<=e&&!Ur(t,r)}function Ta(t,e){return t.pending===void 0&&Pa(e,t.role)}function qf(t,e,n){let r=b(t);if(!(!r||
+    r.loading||!Ta(e,n)))return He(t)>=(e.since??1/0)&&Ia(t,r,n)?r:void 0}function Ia(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":xt(e,t.plan.me)}function Pa(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var Qw=100,Jw=150;function Kf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=he(t);if(o.length<r.size&&ml(s,[...r.values()].map(({report:u})=>u)))
+    return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Oi(i,a),c=u=>u.choice&&jn(u.ballot,d),
+    l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Xf(t,e,n,r,s){if(!n)return eb(t,e,
+    s);let{ballot:o,choice:i,record:a}=n,d=tb(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",nb(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.
+    staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Yf(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?rb(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",sb(
+    t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Ln(a,-1,qn(t)).file});let g=s.add("adoption",Gf(t,n)),v=t.isSavingRecord?void 0:g??ob(t,n,u,f);v&&s.
+    add("record",ib(t,a,v));let S=db(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&Ta(p,u),P=i!==void 0&&Tt(n)&&(!f||Qr(f,i.position)),G={ordinal:n.
+    ordinal,size:n.size,address:t.plan.me,server:S,canServe:cb(t,r),ballot:o,position:$n(n)&&Zw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,
+    isPreparing:P?E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&ab(t,a)},{replaced:$}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:$,
+    isDeposed:c,report:zf(G,e.report)}}function Zw(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoti\
+    ng"}function eb(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",Vf(t,n.nextNumber));let r=t.epochRecord?0:Oa(t),s=e.report?.ballot===Ie&&e.report.
+    term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Ie,term:s?e.report.term:{epoch:r,isWritable:!0,
+    startOffset:0},membership:Uc,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Ie,role:{},report:zf(o,e.report)}}function tb(t,e){let n=al(e,t.server.run);
+    if(n.kind!=="leader"||!n.isWritable)return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||xt(r,t.plan.me)&&r.replicationId===e.record.
+    joinedWith?.replicationId?n:{kind:"sealed",epoch:n.epoch,staysMaster:!1}}function nb(t,e,n){let{now:r,plan:s}=t;if(Tt(e)||!x(t))return h({staysMaster:!1},"demot\
+    ing the server");let o=It(e);if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=C(t,i.at),c=a>=
+    o.epoch&&d>=D(s.sentinels.length),l=r-i.at;if(!c&&l<Qw&&!i.hasRedirected){let f={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for\
+     the announcement",f),again:20}}let u=t.isProxied===!0&&l<Jw;return{...h({staysMaster:u,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:u&&!i.
+    hasRedirected?[{do:"drop-clients"}]:[],again:10}}function rb(t,e,n,r,{isUnloaded:s}){let{record:o,ordinal:i}=e,{state:a,run:d}=t.server,c=Ln(o,i,qn(t));if(a==="\
+    waiting")return Ma(t,c);let l=qf(t,n,r);if(!(!l||d===void 0||rt(t)&&!s))return Ma(t,Dn(o,i,{run:d,info:l})??c)}function sb(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===
+    r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||
+    !b(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}
+    function ob(t,e,n,r){if(n.kind!=="sealed")return ul(e);let{plan:s,server:o}=t,i=b(t),a=il(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};
+    return rt(t)?Ti(e,d):cl(e,d,s.strict&&s.syncsWrites)??Ti(e,d)}function ib(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(tf(r.ordinal,
+    e,n)&&n.joinedWith?.position.epoch&&a.push({do:"keep-files",folder:`replaced-in-epoch-${o}`}),n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.
+    joinedWith?.run===t.server.run?"demote":"follow";d.push(y(c,{newMaster:W(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(y("elected",{epoch:o})),n.term.isWritable&&
+    b(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";
+    if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writin\
+    g to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function ab(t,e){let[n,{run:r}]=[b(t),t.server];return!n?.linkUp||r===void 0?!1:Dn(e,t.plan.ordinal,
+    {run:r,info:n})?.epoch===e.term.epoch}function db(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state===
+    "absent"?"down":Hc(t)?He(t)<e.since?"loading":"down":t.busySince!==void 0?Zr(t)?"busy":"unresponsive":ce(_(t),n)?"unresponsive":b(t)?.loading===!1?"running":"lo\
+    ading"}function cb(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===!1;return!e&&!s&&!t.isGatewayDown}function zf(t,e){if(!e)return t;
+    for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var lb=350,ub=Ra+200,pb=3e3,eo=50,fb=10,mb=200;function Qf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in thi\
+    s topology");let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?Wn+100:lb,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
+    e.master||s-o.renewedAt<d)return h({master:a,since:c},"the master is reachable",{lease:d});if(to(e))return h(e,"the master's node was reported as lost",Jf);if(e.
+    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<pb?h(e,"the master's lease is too new to be used for node loss det\
+    ection"):hb(t,e,a,s-o.renewedAt,n)}function hb(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:g})=>a.get(g)).find(g=>g!==void 0);if(c!==
+    void 0){let g=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:g},g)}let l=d.filter(({
+    at:g})=>i-g>=mb).length;if(r>=ub&&l>=fb)return{memory:{...e,declaredLostAt:i},orders:[],needs:Jf,why:"the master's node is lost",log:[y("node-lost",{master:n,silentMs:Math.
+    round(r),attempts:d.length})],again:eo};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<eo)return{...h(e,u),again:eo-(i-p)};let f=s(),
+    m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:eo}}var Jf={
+    sentinels:50,own:50};function to({declaredLostAt:t}){return t!==void 0}var yb=6e3,Zf=1e4,gb=500;function em(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(tm,"no server");let a=ka(t,e),d=b(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=gb||!c&&a.pausedAt!==
+    void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
+    unpause",number:p}]};let m=n==="fenced"?o.downAfter+yb:Math.max(Zf,o.grace-Zf),g=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:g,
+    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var tm={mayBePaused:!1};function ka({results:t,
+    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:tm}function nm(t){return t.order==="writer"||t.order==="allow-start"}function rm(t,e){return!(e.order==="writer"&&!mt(e.writer))&&!t.observed.incarnation.isSite?T(
+    e,"This pod's topology has no 'standbyOf'."):e.order==="writer"?Sb(t,e):T(e)}function Sb(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(hu(s,r.writer))
+    return T(e);if(!yu(s,r.writer))return T(e,"The role of the topology was changed by another request.");if(H(r)&&o!=="fenced")return T(e,ws);let i=d=>({...L(d,`ro\
+    le-${o}`),memory:{}});if(r.phase==="active")return o==="standby"?T(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:no(r,s));
+    let a=mt(s)?n.isHead:o!=="active";return r.phase!=="receiving"||!a?T(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?vb(
+    t,e)??i({...pr(n,r),writer:s}):r.load?.replaces?i(no(r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function vb(t,e){let{observed:n,memory:r,receivedAt:s}=t,
+    {me:o}=n.plan,i=O(_(n),r.command?.sentAt??s);if(!(i?.master===o&&!i.loading))return r.command?Ke(r,"detaching from the bridge"):!i||i.loading?we(t,e,"The head i\
+    s not running, or is loading its data."):$t(t,a=>({do:"set-feeder",number:a}))}function no({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,
+    state:"complete",verifiedIn:e.verifiedIn};return{phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function pr({epochRecord:t},e){let n=e.writer&&gu(e.writer);
+    return{...e,phase:"promoting",promotedIn:t?.term.epoch,writer:n}}var wb=500;function sm(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",te);if(t.promoteOrdered)
+    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||wa(t,e.promotedIn))return L(
+    {...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===!1&&r.term.epoch>i,l=qe([...n.peers.values()].map(u=>u.record));
+    return!c||n.peers.size===0?s:L({...d,phase:"receiving",writer:l},"promotion-superseded")}function om(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
+    n.pending)return h(void 0,"not ordered");let s=O(_(t),r-wb),o={...h(void 0,"promoting",{own:20}),again:20};if(ee(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
+    return{...o,orders:[{do:"forget-promote"}],log:[y("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (th\
+    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(it(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
+    isPending:void 0};return L(pr(t,{...e,writer:i}),"manual-promotion")}function im(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
+    let s=r?.term??he(t).find(({isLeading:i})=>i)?.term,o=W(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,
+    configEpoch:s.epoch}}}var bb=4e3,cm="The head has no link to the feeder (the process that imports data).";function lm(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=bb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?T(i):{...h({},"promoting",{nearest:10}),
+    again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return T(i);if(!t.isHead&&St(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
+    riter"&&i.writer.migration))return Ke({},"becoming the head");let c=Eb(t,s,r);if(c)return T(i,c);let l=Ab({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?T(i,"The order timed out."):l}function Eb(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?Rb(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:Su)}function Rb(t,e,n){if(e.
+    phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
+     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>at(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
+    import would replace.`;let{writer:s}=e,o=mt(s)?s:void 0,{servers:i}=t.plan,a=cr(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+    "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
+    ws:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
+    ndby, and only the other site's data set.";if(n.order==="promote"&&Yi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Yi(s)}.`}function Ab(t,e){
+    if(nm(e))return rm(t,e);switch(e.order){case"attach":return Mb(t,e);case"record":return xb(t,e);case"promote":return Ob(t,e);case"restore":return Df(t,e);case"r\
+    eplace":return Lf(t,e)}}function Mb(t,e){let{record:n}=t;if(mt(n.writer)&&!H(n))return am(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    if(o.source!==r)return T(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
+    state!=="loading"||o.source!==r)return mm(n,{source:r,state:"loading"});return um(t,e)??am(t,e)}function um(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Te(n).filter(u=>!o.has(u)),a=O(_(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(p=>p.address===u),c=Te(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
+    indexOf(c);return we(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function am(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    command){let d=O(_(n),t.receivedAt);return!d||d.loading?we(t,e,"The head is not running, or is loading its files."):$t(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
+    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?T(e,"The head did not accept REPLICAOF."):i==="done"&&it(n,O(_(n),r.command.sentAt))?
+    T(e):Ke(r,"attaching")}function xb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(fm(r,e.load))===JSON.stringify(r))return um(t,e)??T(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=O(_(n),s);if(!o||!_a(o))return we(t,e,cm)}return mm(r,e.load)}function Ob(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return T(e,"The load is not complete.");if(!s.command){let l=O(_(n),o),u=l&&_a(l)?dm(n,l,e.offset,o):cm;if(u)return we(
+    t,e,u);let p=ur(l?.keys??0,Aa(r));return p?T(e,p):$t(t,f=>({do:"set-feeder",number:f}))}let i=O(_(n),s.command.sentAt);if(!i||it(n,i))return Ke(s,"detaching fro\
+    m the feeder");let a=dm(n,i,e.offset,o);if(a)return T(e,a);let d=$f(n,r.load,pm(n,i,e.offset,o)),c=pr(n,{...r,load:d,promotedOffset:e.offset});return{...L(c,"fe\
+    eder-request"),memory:s}}function dm(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=pm(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function pm(t,e,n,r){return Te(t).filter(
+    o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!_a(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function _a({
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function fm(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function mm(t,e){let n=[y("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:fm(t,e)}],needs:{},why:"saving",log:n}}var Pb=1500,Tb="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
+     the other site is gone for good",Ib="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function hm(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:he(t).some(({ballot:o})=>!o.isWritable)}function ym(t){
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",te);if(!e||e.phase==="new"||n)return r;let s=kb(t,e),o=qe([e,...s]);if(!o||o===e.
+    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===at(e)||a&&H(d)?{...L({...e,writer:o},i),log:[]}:a?L(Zs(t,e,d),i):
+    L(no(e,o),i)}function kb(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=he(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function gm(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!_b(t,a.record)),s=qe([e,...r.map(([,a])=>a.record)]),o=a=>!s||!at(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function _b({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Sm(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !mt(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,Tb),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Te(t).some(i=>O(t.servers.get(i),s-Pb)))return{...h(e,Ib,{servers:200}),again:100}}var Nb=3e4;function vm(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=hm(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Ff(c));let l=gm(jf(c)),u=()=>r.hasOrdered("save-incarnation")?Cb(l):l;a&&r.add("writer",ym(
+    u())),o?.phase==="promoting"?r.add("promotion",sm(u(),o)):o?.phase!=="active"&&r.add("phase",bf(u()));let p=r.add("feeder-order",lm(u(),e.feederOrder,r.nextNumber));
+    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",om(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",Lb(l,e.feederLostAt))})}function wm({
+    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Ea({incarnation:t})}function Cb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
+    function Lb(t,e=t.now){let n=b(t);if(!t.isHead||!it(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Nb)return h(
+    e,"waiting for the feeder");let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Db=1e3,Fb=1e3,bm=3e4,jb=8,ro=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=$b();names=[];reasons=[];again=Db;nextNumber=()=>(this.numbers++,
+    this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
+    needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
+    again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
+    reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
+    d=e-o>=Fb&&e-a>=bm,c=e-(i[0]?.at??s)>=bm;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(y("waiting",{},r));let l=i.filter(u=>u.reason!==r).
+    slice(0,jb-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
+    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new Na(e,n,s,r,l,a,o,i)}},Na=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
+    needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
+    this.names.map((e,n)=>[e,this.reasons[n]]))}};function $b(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Da=5e3,Bb=1e4,Wb=500;function Em(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<Da?
+    {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?Rm(t,e,r.master,r,[y("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    Ub(t,so(e,{adoptingSince:o,startedAt:void 0}),o)}function Ub(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Yb(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Ca(e):La(e,`querying ${d.asking}`,{sentinels:200});let c=C(t,i?a:o??a,s.nearest),l=c.answered===0?Vb(d):void 0;if(l!==void 0)
+    return La(e,l,{sentinels:500});let u=Hb(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Ca(so(e,{adopted:u,
+    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Bb)+1e3;return{...Ca(so(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[y("sentinel-start-delayed",
+    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Gb(t,so(e,qb),u,c.answered)}function Hb(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function Vb({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function Gb(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[y("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return Rm(t,e,n?.master??o.servers[0],a,
+    d)}function so(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function La(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Ca(t){return La(t,
+    "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Wb})}function Yb(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
+    for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=N(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(ce(
+    s,t.now))n.someUnreached=!0;else if(Ue(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var qb={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Rm(t,e,n,r,s){let o=t.sentinelState.
+    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
+    durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
+    log:[...s,y("start-sentinel",{master:n,epoch:o})],again:100}}var Kb=1e4,Xb=3e3;function Am(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Em(t,e):Qb(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
+    el in this pod"}}function zb(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<Da?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
+     was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
+    y("sentinel-killed",{limitMs:Js,reason:"unresponsive"})]}}function Qb(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Js)return zb(t,e);let d=N(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.durable.patient?300:1e3}:
+    {nearest:300,replicas:1e3},u={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&
+    (u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.durable.patient&&Jb(t,d,c,u),{memory:u.sentinel===e.sentinel&&
+    u.durable===e.durable?e:{sentinel:u.sentinel,durable:u.durable},orders:u.orders,needs:l,why:u.why,log:u.log}}function Jb(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
+    sentinel,a=!e.met&&eE(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
+    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=Kb;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Zb(s,r);return}r.durable={...r.
+    durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentin\
+    el did not reach the master within its startup grace period"}function Zb(t,e){let{masterRepliesSince:n,reconnectAfter:r=Xb}=e.sentinel;n===void 0?e.sentinel={...e.
+    sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(y("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
+    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function eE({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
+    e-(r.answeredAt??-1/0)<2500}var tE=5e3,Mm=1500,nE=500;function xm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(oo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
+    if(i>=r.since&&s-i<tE)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(oo,`${o.fault}`);let a=n&&rE(t,n),d=o.there&&o.fault!==void 0&&
+    n?.choice?.position.epoch!==0;if(!n||!(Tt(n)&&!d||a!==void 0||!x(t)))return{...h(oo,Fa,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-Mm);
+    if(a!==void 0&&o.snapshot&&!c&&s-r.since<nE)return{...h(oo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:Pf(t,c),
+    p=nt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
+    fault&&`damaged-file (${o.fault})`},m=[Tt(n)?y("start-master",f):y("start-replica",{master:a,...f})];return u!==void 0&&m.push(y("full-sync-needed",{},u)),{...h(
+    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Fa="there is no master yet",oo={};function rE(t,e){let n=It(e)?.master,r=W(t,n);if(r===void 0||
+    n===e.ordinal)return;let s=O(t.servers.get(r),t.now-Mm);return z(t,n)?.isLeading||s?.role==="master"?r:void 0}var Om="/switchover";var $a=3e3,Tm=100,sE=1e3,oE=5e3,iE=150,aE=15e3,dE=3,cE=38e3,lE=1500,uE=4;function Im(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.
+    state!=="absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&x(t),f=(S,E)=>{let w=u?.
+    term.epoch??0;return Pm(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=hE(
+    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):Ba(d,{id:r.id,outcome:"refused",reason:S})}if(c)return Pm(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
+    "pod-stopping"):pE(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let g=u.server==="running"&&ua(t,u.term.epoch)?d.downSince??
+    i:void 0,v=mE(t,u,g);return v?f(v):h(g===d.downSince?d:{...d,downSince:g},"no switchover")}function pE(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
+    epoch&&n.server==="running")&&r<$a?Xe(e,"waiting for the election",{}):n&&r<t.plan.grace-cE&&fE(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:
+    Cm(t,h(e,"not master"))}function fE(t,e){let{servers:n,minReplicas:r}=t.plan,s=ee(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function mE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    if(i&&ee(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=N(a,s-lE);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function km({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function fr({current:t,stopping:e}){return t?.pausedAt!==
+    void 0||e!==void 0}function hE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Pm(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?SE(t,d,r):r?.isLeading?n.phase==="preflight"?yE(t,d):n.
+    phase==="catch-up"?gE(t,d,o):n.phase==="votes"&&s?Xe({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<$a?Xe(d,"starting \
+    the election",{}):dt(t,d,"too few Sentinels or agents are reachable for an election"):dt(t,d,"the server has exited")}function yE(t,e){let{now:n,plan:r}=t,{current:s}=e,
+    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<$a?Xe(S,v,{own:20,servers:20,sentinels:20}):dt(t,e,v),c=_(t),l=O(c,o);if(!c||!l)return d("the master does not reply");
+    if(i&&s.elections===0){let v=C(t,o);if(v.answered<D(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)
+    return dt(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=Tm?s.checkpoint:{offset:l.
+    offset,at:c.infoAt},m=_m(t,s).map(v=>Nm(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
+    {...e,current:{...s,checkpoint:p}})}return{...Xe({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[y("switchover-started",{from:r.me,
+    reason:a})]}}function _m({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Nm(t,e,n,r,s){let o=`server ${e}`,
+    i=t.servers.get(t.plan.servers[e]),a=O(i,r);if(!a||Ue(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
+    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=z(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${Tm} ms behind the mast\
+    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function gE(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:O(_(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=_m(t,s),c=d.find(u=>Nm(t,u,o,n,o.offset)===void 0),l=d.find(u=>z(
+    t,u)?.canServe&&z(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=iE))return Xe({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
+    {})}let a=s.cause==="pod-stopping"||n===void 0?oE:sE;return i<a?Xe(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):dt(t,e,`the replica di\
+    d not catch up within ${a/1e3} s`)}function SE(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
+    if(S>=dE)return dt(t,e,"this server was elected again");let{cause:E,request:w}=i;return Xe({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
+    "trying again",{})}let c=W(t,d),l=C(t,i.since),u=l.epoch>i.epoch&&l.votes>=D(o.sentinels.length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===
+    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?dt(t,e,"the server has exited"):r-i.since>=aE?dt(t,e,"the election did no\
+    t finish in time"):Xe({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
+    return dt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,g={...e,current:void 0,lastMs:m};return{...f?Ba(g,{id:f.id,outcome:"switched",master:d,
+    writesPausedMs:m}):Xe(g,"switched",{}),log:[y("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function dt(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
+    "aborted":"refused";if(e.request)return Ba(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[y(`switchover-${o}`,{},r)]};
+    let i=[y("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Cm(t,{...h(n,r),log:i})}function Cm(t,e){return{...e,memory:{...e.memory,stopping:{
+    run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Of(t)}]}}function Ba(t,e){let n=[e,...t.results??[]].slice(0,uE),r=e.outcome==="switched"?[]:[y(`swi\
+    tchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function Xe(t,e,n){return{...h(t,e,n),again:20}}function Wa(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Ie,role:{}},failover:{},switchover:{},announcement:{},
+    sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{hadDataRecorded:!1},
+    downAfter:{},busyLoop:{everyMs:wi,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function Lm(t,e){let n=new ro(e.numbers),r={...e};r.receiving=vm(t,r.receiving,r.member.report,n);let s=wm(t);s||(t.plan.hasServer&&(vE(t,r,n),wE(t,r,n)),EE(t,r,
+    n));let o=s?n.reasonOf("phase"):RE(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function vE(t,e,n){let{nextNumber:r}=n,
+    {report:s}=e.member;e.pause=ka(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",Qf(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
+    on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",Im(t,e.switchover,a));let d=Kf(t,e.member);if(d&&s){let f={member:d,
+    own:s,switchover:km(e.switchover,s),isNodeLost:to(e.nodeLoss)},{failover:m,ballot:g,choice:v}=n.add("failover",lf(t,e.failover,f,n));e.failover=m,(g||v)&&(d={...d,
+    ballot:g??d.ballot,choice:v})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=lr(t,e.durable.restart);e.member=Xf(t,e.member,d,{pausedAt:o,isStopping:c,
+    isUnloaded:l},n),e.start=n.add("start",Sm(t,e.start)??xm(t,e.start,d));let{report:u}=e.member;if(!u)return;n.add("forced-promotion",ef(t,u)),e.announcement=n.add(
+    "announcement",Vp(t,e.announcement,u));let p=Gp(t,e.sentinelPromotion,u,r);e.sentinelPromotion=n.add("sentinel-promotion",p)}function wE(t,e,n){let{nextNumber:r}=n,
+    {report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:g}=e.start;e.durable={...e.durable,seenAsMaster:!1,fenced:!1,restart:g&&{substitute:g}}}
+    let i=o===!0||fr(e.switchover);Object.assign(e,n.add("fence",mf(t,{fence:e.fence,durable:e.durable},!i)));let a=!i&&!e.durable.fenced,{lease:d,mustFence:c}=n.add(
+    "lease",Af(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.durable={...e.durable,fenced:!0}),e.pause=n.add("pause",em(t,e.pause,bE(e),r));let l=e.pause.mayBePaused;l!==
+    e.durable.paused&&(e.durable={...e.durable,paused:l});let u=s?.isLeading&&!l?s.term.epoch:void 0,p={maintenance:e.maintenance,durable:e.durable};Object.assign(e,
+    n.add("maintenance",Nf(t,p,u)));let f=n.add("restart",Tf(t,e.durable.restart));f!==e.durable.restart&&(e.durable={...e.durable,restart:f});let m={own:s,isUnloaded:lr(
+    t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",wf(t,e.hang,e.durable.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
+    add("incarnation-id",Rf(t,e.incarnationId)))}function bE({switchover:t,member:e,durable:n}){return fr(t)?"switchover":e.isDeposed?"deposed":n.fenced?"fenced":void 0}
+    function EE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,orders:[{do:"\
+    end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",Kp(t,e.clientRedirect));let r={sentinel:e.sentinel,durable:e.durable},s=e.clientRedirect.isSentinelStopped&&
+    t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):Am(im(t),r);Object.assign(e,n.add(
+    "sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,isNodeLost:to(e.nodeLoss)};e.downAfter=n.add("down-after",Sl(t,e.downAfter,a)),
+    e.busyLoop=n.add("busy-loop",Wc(t,e.busyLoop))}function RE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(t)?
+    n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Fa)return n.reasonOf("start");if(!(!r&&!mr(
+    e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function mr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var AE=5e3;function Dm(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-AE,n??t.server.since),
+    o=He(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=C(t,s);return i===t.plan.me&&a>=D(t.plan.sentinels.length)}var ME=250,io=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
+    this.nonce=e.randomId(),this.observed={mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,record:c,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:St(n),attached:it(n,b(n)),lacksSentinel:r};
+    return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
     uted."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),hasCurrentNonce:r},this.replyToFeeder=
     n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.startAllowedAt=this.now()),this.observed.
     pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,n.isSaving=!0,n.unusedId=r.randomId(),
     r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
-    watches.clear(),this.peers.clear(),r;for(let s of on(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
+    watches.clear(),this.peers.clear(),r;for(let s of mn(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
-    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+qw),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
-    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ts=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
+    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+ME),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
+    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var ao=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var cn=5e3,ca=200,Kw=3,ln=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var gn=5e3,Ua=200,xE=3,Sn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?Kw:this.reconnectDelay(r),i=()=>Math.max(rt(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?xE:this.reconnectDelay(r),i=()=>Math.max(ft(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
-    if(n!==void 0&&e-Math.max(n,o??n)>=cn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
-    connectingSince!==void 0){let i=this.connectingSince+cn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+cn}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??ca}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
-    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<cn))return this.connectingSince+
-    cn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
+    if(n!==void 0&&e-Math.max(n,o??n)>=gn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
+    connectingSince!==void 0){let i=this.connectingSince+gn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+gn}reconnectDelay(e){return this.
+    props.reconnectDelay?.(e)??Ua}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<gn))return this.connectingSince+
+    gn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
-    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<cn){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Xw(r),d=r!=="same"||
+    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<gn){this.props.changed();return}}else
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=OE(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function Xw(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var Jn=Number.NEGATIVE_INFINITY;function Xp(){return{contact:"unknown",askedAt:Jn,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:Jn}}function zp(){return{
-    contact:"unknown",askedAt:Jn,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Jn,vote:void 0,replicas:void 0,replicasAt:Jn}}function Qp({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var Is=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(
+    function OE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var hr=Number.NEGATIVE_INFINITY;function Fm(){return{contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:hr}}function jm(){return{
+    contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:hr,vote:void 0,replicas:void 0,replicasAt:hr}}function $m({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var co=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(
     r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),
     this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
@@ -1147,27 +1406,27 @@ data:
     for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.serverPollers)
     i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",r,s)))):n!==void 0&&
     (o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.POSITIVE_INFINITY;
-    for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Jp(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?Jp(e.replicas,e.allReplicas):
+    for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Bm(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?Bm(e.replicas,e.allReplicas):
     e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",
-    e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Xp();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new ln(
+    e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Fm();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new Sn(
     {connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.
     localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{
-    let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});return new ln({connection:a=>n.toServer(e.
+    let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});return new Sn({connection:a=>n.toServer(e.
     me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{
-    plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=zp();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;return new ln({connection:c=>r.toSentinel(
-    e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??(d?50:ca)})}localDelay(e){return Qp(
-    this.ownProcess,this.goneSince,e)}};function Jp(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var ks=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var _s=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Wc(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var Ns=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new ks(
-    d,c),this.peers=new Is({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Ps(e.incarnation,()=>this.observed,
+    plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=jm();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;return new Sn({connection:c=>r.toSentinel(
+    e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??(d?50:Ua)})}localDelay(e){return $m(
+    this.ownProcess,this.goneSince,e)}};function Bm(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var lo=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var uo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Yc(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var po=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new lo(
+    d,c),this.peers=new co({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new io(e.incarnation,()=>this.observed,
     d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,confirmed:void 0,
-    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Pi(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new _s;leases=new Ts;agents=new Map;isDue=!1;pollAt=Number.
+    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Wa(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new uo;leases=new ao;agents=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.onRenewal(e),n?this.isDue||
     this.sleep(e):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.
     now()});let{plan:r,epochRecord:s}=this.observed;r.holdsReplies&&r.detectNodeLoss&&e.ordinal===s?.term.master&&this.leaseRenewed(),n&&this.changed()}agentDisconnected(e){
     this.agents.delete(e)&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.
-    host.clock.now()}},this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=qp}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.
+    host.clock.now()}},this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=Lm}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.
     realNow();let i=Math.min(e.observe(r,o),s.tick(o));s.setLocalProcess(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.
     busySince,r.lease=this.leases.lease;let a=n(r,this.memory);this.decision=a;let{report:d}=a.memory.member,c=d!==void 0&&d!==this.memory.member.report;this.memory=
     a.memory,c&&(e.publish(d),this.changed());for(let l of a.log)e.log(l);for(let l of a.orders)this.execute(l);e.persist(this.memory.durable,r),e.decided(),this.scheduler.
@@ -1177,552 +1436,222 @@ data:
     n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,
     this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.
     wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):
-    this.runOnce()}};var uf=require("node:crypto"),pf=require("node:http"),ff=require("node:path");var ef=require("node:events"),tf=require("node:http");function Zp(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var Jw=128,Cs=5e3,Zw=15e3,eb=8192,tb=/^(::ffff:)?127\.|^::1$/;async function nf(t){let e={maxHeaderSize:eb,connectionsCheckingInterval:2*Cs},n=(0,tf.createServer)(
-    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=nb(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&_t(s,a)});return Zp(n,Jw,r=>r.timeout===0),
-    n.headersTimeout=Cs,n.requestTimeout=Cs,n.timeout=Cs,await(0,ef.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function nb({get:t,
-    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(Zw),e[r.path]?.(r);if(s==="POST"&&n)return tb.
-    test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
-    let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function _t(t,{status:e,body:n,contentType:r}){
-    t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
-    `)?n:`${n}
-    `)}function Ls(t){return{status:t===void 0?200:503,body:t??"ok"}}function rf(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Ds(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Fs(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var Nt=/^[\w-]{1,64}$/,rb=/^[\w.:-]{1,253}$/,sf=/^replaced-\w{1,32}\.rdb$/,sb=["loading","complete","failed"],of=1e8,ob=2*8192+1024;async function un(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>ob)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function af(t){let e=ft(t),n={id:Q(e,"id",Nt),nonce:Q(e,"nonce")},r=Zn(e,"order",["attach","record","promote","writer","allow-start","restore","replac\
-    e"]);if(r==="writer")return{...n,order:r,writer:lf(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:Q(e,"source"),
-    keys:pe(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:Q(e,"file",sf);return{...n,order:r,keys:pe(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,
-    load:cf(e.load)};if(r==="promote")return{...n,order:r,offset:pe(e,"offset",0)};let s={host:Q(e,"host",rb),port:pe(e,"port",1,65535)};return{...n,order:r,...s,source:Q(
-    e,"source"),discard:e.discard===!0}}function la(t){let e=ft(t);return{phase:Zn(e,"phase",vs),...e.id!==void 0&&{id:Q(e,"id",Nt)},...e.load!==void 0&&{load:cf(e.
-    load)},...e.promotedOffset!==void 0&&{promotedOffset:pe(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:pe(e,"promotedIn",0)},...e.hasReceived===!0&&
-    {hasReceived:!0},...e.writer!==void 0&&{writer:lf(e.writer)}}}function df(t){return{...la(t),version:1,nonce:Q(ft(t),"nonce",Nt)}}function cf(t){let e=ft(t);return{
-    source:Q(e,"source"),state:Zn(e,"state",sb),...e.problem!==void 0&&{problem:Q(e,"problem")},...e.replaces!==void 0&&{replaces:ib(e.replaces)}}}function ib(t){let e=ft(
-    t),n=e.dump===void 0?void 0:ft(e.dump);return{id:Q(e,"id",Nt),epoch:pe(e,"epoch",0),...e.keys!==void 0&&{keys:pe(e,"keys",0)},...n&&{dump:{server:pe(n,"server",
-    0),file:Q(n,"file",sf)}}}}function lf(t){let e=ft(t);return{version:pe(e,"version",1),role:Zn(e,"role",Fu),term:pe(e,"term",0,of),...e.pair!==void 0&&{pair:Q(e,
-    "pair",Nt)},...e.migration!==void 0&&{migration:ab(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:Q(e,"follows",Nt)},...e.syncedAt!==
-    void 0&&{syncedAt:pe(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function ab(t){let e=ft(t);return{direction:Zn(e,"direction",["from","to"]),external:Q(
-    e,"external"),id:Q(e,"id",Nt),startTerm:pe(e,"startTerm",0,of),...e.origin!==void 0&&{origin:Q(e,"origin")}}}function ft(t){if(typeof t=="object"&&t!==null)return t;
-    throw new Error("expected a JSON object")}function Q(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or inval\
-    id`)}function Zn(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function pe(t,e,n,r=Number.MAX_SAFE_INTEGER){
-    let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var db=3e3,cb=1e3;function mt(t){let e=ua(t);try{let n=Uo(e);return n&&la(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
-    k 'A damaged state file'.`)}}async function mf(t,e){let n=ua(t);await pd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function ua(t){return(0,ff.join)(t,"\
-    incarnation.json")}var $s=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
-    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=mt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
-    return(0,uf.randomBytes)(8).toString("hex")}save(e,n){let r=ua(this.context.settings.dataDir),s=Ut(e);this.enqueue(()=>Wo(r,e).then(()=>n(!0),o=>{this.context.log(
-    g("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(x(r)===s),cb)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
-    let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?rn:`${rn}?after=${n}`,a=AbortSignal.timeout(db),d=await Fs((0,pf.request)({host:o,
-    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return df((await un(d)).value);d.resume()}};var $f=require("node:fs"),Gs=require("node:path");var hf=require("node:timers/promises"),pa=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,hf.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function yf(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new pa(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var fa=require("node:fs"),pn=require("node:fs/promises"),Bs=require("node:path"),ma=require("node:timers/promises"),gf=require("node:zlib");var er="checksums.json",lb=100,ub=6e4,pb=1e3;function ha(t){return Bo(x((0,Bs.join)(t,er)))??{}}async function ya(t,e,n=0){let r=n;for await(let s of je(t,e))r=
-    (0,gf.crc32)(s,r);return r}async function Sf(t,e){let n=ha(t);for(;!e.aborted;){let r=mb(t,e);n=await fb(t,n).catch(()=>n),await Promise.all([r,(0,ma.setTimeout)(
-    lb,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function fb(t,e){let n={},r=!1;for(let o of(await Br(t))?.increments??[]){let i=(0,Bs.join)(t,o),a=e[o]??{size:0,
-    crc:0},{size:d}=await(0,pn.stat)(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await ya(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,pn.open)((0,Bs.join)(
-    t,er),fa.constants.O_WRONLY|fa.constants.O_CREAT,432);try{await s.writeFile(Ut(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function mb(t,e){
-    let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,ub).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,pn.watch)(t,
-    {signal:o,persistent:!1}))if(i!==er)break}catch{await(0,ma.setTimeout)(pb,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",
-    r)}var xe=require("node:fs"),Ws=require("node:path");var tr=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ws.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
-    return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(x(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${wf(`${this.pathPrefix}.waiting`)} ${wf(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=vf(`${this.pathPrefix}.waiting`),this.running=vf(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
-    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,xe.openSync)(`${this.pathPrefix}.orders`,xe.constants.
-    O_RDWR|xe.constants.O_NONBLOCK);try{(0,xe.writeSync)(r,`${e} ${n}
-    `)}finally{(0,xe.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
-    this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,Ws.basename)(this.running):void 0;n===this.process.state&&r===this.process.
-    run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function vf(t){let[e,n=""]=(x(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function wf(t){let e=(0,xe.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Af=require("node:fs"),Us=require("node:fs/promises"),nr=require("node:path");var bf=require("node:net");var Ef={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Rf(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
-    let l=ke(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(ke(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(ke(a))??a,like:(a,d)=>a!==void 0&&(0,bf.isIP)(a)===0?o.get(d)??d:d}}function Mf(t,e,n,{canonical:r}=Ef){let s=(0,nr.join)(t,"sentinel"),{master:o,...i}=jr(x((0,nr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:hb(o,
-    x(Rr(t)),n,r),...i,hadData:(0,Af.existsSync)(_e(t,"had-data"))}}function hb(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function xf(t){let e=(0,nr.join)(t,"sentinel");for(let n of await(0,Us.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Us.rm)((0,nr.join)(e,n),{force:!0})}var ge=require("node:fs"),k=require("node:fs/promises"),V=require("node:path");var Hs=require("node:fs"),fn=require("node:fs/promises"),Ct=require("node:path");var Pf=require("node:fs/promises"),Tf=require("node:path");var yb=Buffer.from(`\r
-    $`);async function If(t,e,n){let r=ha(t),s=new Zt(n),o=[],i;for(let c of e){let l=await gb(s,t,c,r[c]),u=l.end>0?o.find(Of):void 0;u&&(i??=`${u.name} is truncat\
-    ed, although ${c} has later writes`),l.hasGap&&(i??=`${c} is corrupt after byte ${l.readable[0]?.end} of ${l.size}`),l.isAltered&&(i??=`${c} does not match its \
-    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(Of)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function Of({end:t,
-    size:e,lostBytes:n}){return t<e||n>0}async function gb(t,e,n,r={size:0,crc:0}){let s=(0,Tf.join)(e,n),{size:o}=await(0,Pf.stat)(s),i=await Ur(s),a=[],d=!1,c=0,l=i;
-    for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});
-    let v={start:y.invalidAt??i,end:i};m===void 0&&await Jt(s,v,yb)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await ya(s,{start:0,end:r.size})===r.crc,
-    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}function _f(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Sb(t)}:void 0}
-    function Sb(t){let e=9;for(;t[e]===250;){let n=kf(t,e+1),r=n&&kf(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
-    return`Valkey ${r.text}`;e=r.end}}function kf(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
-    192];return r===void 0?void 0:{text:"",end:e+1+r}}function Nf(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
-    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var vb=80;function wb({engine:t,
-    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Cf(t,e,n){if(bb(e,n))return;
-    let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod \
-    an empty volume so that it syncs from the master`}function bb({magic:t,version:e},n){return t==="REDIS"?e<=wb(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
-    vb}var Ue="dump.rdb",Rb=255,Ab=9;async function rr(t){let[e,n]=[(0,Ct.join)(t,"redis",Ae),(0,Ct.join)(t,"redis",Ue)],r=(0,Hs.existsSync)(n)?{format:"snapshot",path:n}:
-    void 0;return r&&(0,Hs.existsSync)(bt(t))?r:((0,Hs.existsSync)(e)?await(0,fn.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function sr({
-    format:t,path:e},n,r){if(t==="snapshot")return{base:e,increments:[],position:qr,...await Lf(e,n)};let s=await Yc(e),o=s.base&&(0,Ct.join)(e,s.base),{files:i,position:a,
-    repair:d,fault:c}=await If(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"shortened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,
-    fault:c,...o&&await Lf(o,n)}}async function Lf(t,e){let n=(0,Ct.basename)(t),{size:r}=await(0,fn.stat)(t);if(r===0)return{fault:`${n} is empty`};let s=_f(await zt(
-    t,0,512));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=Nf(e),i=o&&Cf(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await zt(t,Math.
-    max(0,r-Ab),1);return a===Rb?{}:{fault:`${n} is truncated`}}async function ga({format:t,path:e}){let n=t==="snapshot"?[""]:(await(0,fn.readdir)(e)).filter(s=>s.
-    startsWith("appendonly.")),r=[];for(let s of n.sort()){let{size:o,mtimeMs:i}=await(0,fn.stat)((0,Ct.join)(e,s));r.push(`${s}:${o}:${Math.floor(i)}`)}return r.join(
-    " ")}var Mb=65536,xb=/^temp-.*\.(rdb|aof|manifest)$/,Sa=`${Ae}.salvaged`,Df=`${Ue}.superseded`,or="appendonly.aof.1.base.rdb",ir="appendonly.aof.1.incr.aof",ht=class{constructor(e,n,r=!1,s=()=>{}){
-    this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,V.join)(e,"redis"),this.aofDir=(0,V.join)(this.dir,Ae)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){
-    await va(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;return this.inspected=
-    o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),o}read(e,n,r){return this.check(e,n,r)}async prepareStart(e){if(!this.persistent)return[];let n=(0,V.join)(
-    this.dir,Sa),r=(0,ge.existsSync)(n),s=await rr(this.dataDir);s?.format!=="append-only"&&await(0,k.rm)(this.aofDir,{recursive:!0,force:!0});let o=s&&e.fault!==void 0&&
-    await ga(s)===this.inspected,i=e.there&&e.fault===void 0;s&&(r||o)?await this.setAside(s,e.there):s?.format==="snapshot"&&!this.snapshots&&i&&await this.convertSnapshot(
-    s.path),r&&(await(0,k.rename)(n,this.aofDir),await de(this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let a=!this.snapshots||(0,ge.existsSync)(this.
-    aofDir),d=bt(this.dataDir);if((0,ge.existsSync)(d)===a&&await st(d,!a),!this.isConverting)return[];let c=(0,V.join)(this.dir,Ue);return(0,ge.existsSync)(c)&&await(0,k.rename)(
-    c,(0,V.join)(this.dir,Df)),["appendonly yes"]}get isConverting(){return this.snapshots&&!(0,ge.existsSync)(bt(this.dataDir))&&(0,ge.existsSync)(this.aofDir)}get hasSnapshot(){
-    return(0,ge.existsSync)((0,V.join)(this.dir,Ue))}async finishConversion(){await de(this.dir),await st(bt(this.dataDir),!0);for(let e of[Ae,Df])await(0,k.rm)((0,V.join)(
-    this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:Ae,to:Ue}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{
-    format:"snapshot",path:(0,V.join)(this.dir,`${Ue}.damaged`)}].find(({path:n})=>(0,ge.existsSync)(n))}async restoreSetAside(){let e=this.damagedSource();if(!e||!(0,ge.existsSync)(
-    _e(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,k.rm)(this.aofDir,{recursive:!0,force:!0}),await(0,k.rename)(e.path,n),
-    await de(this.dir),n}stageSalvaged(e){return this.createAtomically((0,V.join)(this.dir,Sa),e)}async check(e,n,r){let s=(0,ge.existsSync)(_e(this.dataDir,"incomp\
-    lete")),o=this.persistent?await rr(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Cn,...await this.checkSetAside(r)},fingerprint:""};let i=await ga(o),
-    a=await sr(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log of the redis container)`,{foreign:l,fault:u=d?
-    c:void 0}=a,p=o.format==="append-only"?x(_e(this.dataDir,"outdated")):void 0,f=Xt(a.base&&(0,V.basename)(a.base))>Xt(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,v=y?a.
-    position:Cn,S=this.repairOf(o,a);return{data:{there:y,position:v,outdated:m,repair:S,fault:u,foreign:l,...!y&&await this.checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){
-    let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await sr(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
-    snapshots&&!(0,ge.existsSync)(bt(this.dataDir)))return"shortened";let r=x(wn(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({
-    increments:e},n){await ee(wn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,V.join)(this.aofDir,r),d=o<s?(0,V.join)(
-    this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await ee(d,je(a,{start:o,end:s})),await st((0,V.join)(this.aofDir,er),!1);let c=await(0,k.open)(a,"r+");try{await c.truncate(
-    o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"dama\
-    ged":"incomplete";for(let s of[Ae,Ue])await(0,k.rm)((0,V.join)(this.dir,`${s}.${r}`),{recursive:!0,force:!0});await(0,k.rename)(e,`${e}.${r}`),await(0,k.rm)(_e(
-    this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){await st(_e(this.dataDir,"\
-    outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,k.link)(e,(0,V.join)(n,or)),await ee((0,V.join)(n,ir),""),await ee((0,V.join)(n,ct),Wr(
-    {base:or,increments:[ir]}))}),await(0,k.rm)(e),this.log(g("data-converted",{from:Ue,to:Ae}))}async createAtomically(e,n){let r=(0,V.join)(this.dir,`temp-${process.
-    pid}.aof`);try{await(0,k.mkdir)(r,{mode:448}),await n(r),await(0,k.rm)(e,{recursive:!0,force:!0}),await(0,k.rename)(r,e),await de(this.dir)}finally{await(0,k.rm)(
-    r,{recursive:!0,force:!0})}}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await(0,k.readdir)(n).catch(()=>[])){let s=r===Sa||
-    !this.persistent&&n===this.dir&&r===Ue;if(!xb.test(r)&&!s)continue;let o=(0,V.join)(n,r),{size:i}=await(0,k.stat)(o);await(0,k.rm)(o,{recursive:!0,force:!0}),e.
-    push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function va(t){let e=(0,V.join)(t,".room");try{await(0,k.mkdir)(t,{
-    recursive:!0,mode:448}),await(0,k.writeFile)(e,Buffer.alloc(Mb))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()}\
-     (${r}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`)}finally{await(0,k.rm)(e,{force:!0}).catch(()=>{})}}var Ff=require("node:path");var Vs=class{path;text;constructor(e){this.path=(0,Ff.join)(e,"agent.json"),this.text=x(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(U(this.path,n),this.text=n)}};var Ob=5e3,jf="start",Bf=128,Pb=[4,6,7,8,11].map(t=>Bf+t),Ys=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
-    settings:o,clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new ht(o.dataDir,o.persistent,o.snapshots,e.log),this.redis=new tr(a,"redis",i.now(),c=>this.prepareServer(
-    c),d),this.sentinel=new tr(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Vs(a),this.saved=this.
-    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Cn};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
-    this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:Sf(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,mt(this.context.
-    settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.saved,server:{token:e,data:this.
-    data,loaded:!1,aside:n}})}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===this.redis.runningToken}loadState(){let{durable:e={},server:n,sentinelToken:r}=this.
-    saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.
-    runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??
-    r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&
-    s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===!0&&s.token===o;a&&this.waiting.clear(jf);let d=a?void 0:r.blameless;(!(s===r.server&&i===
-    r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.write({...r,durable:e,server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(
-    e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;X((0,Gs.join)(
-    n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){X((0,Gs.join)(n.
-    runDir,"promote"));let o=`the server exited with status ${s} before it was ready. See the log of the redis container`;this.waiting.set(jf,o,"error")}await this.
-    retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();let o=this.failedToLoad(s);o!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();
-    let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:{status:i},d=mt(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,
-    d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),c.fault!==void 0&&r(g("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.
-    redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Bf||Pb.includes(e.status)?e.status:void 0}failedToLoad(e){
-    if((0,$f.existsSync)(Ar(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=e?.data.there?
-    await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"server-als\
-    o-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await va((0,Gs.join)(e,"sentinel")),await xf(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await yf(n,{delayMs:Ob,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return Mf(e.dataDir,e.masterName,n.servers,r)}};var Tb=6e4,Ib=5e3,kb=1e3,_b=500,qs=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return e>=this.dueAt&&(this.dueAt=rt(e,this.aheadMs===void 0?Ib:Tb),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Nb(r,s);let o=Math.abs(this.aheadMs??0)>=wi;o!==this.isSkewed&&n(o?g("clock-skew\
-    ed",{aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
-    let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ye(a).get("server_time_usec"))/1e3,
-    c=i>=s&&i-s<=_b;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},kb)})}};function Nb(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
-    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Wf=require("node:http");var Lb=250,Db=3e3,Ks=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Db,this.connect()}context;address;downAt;connect(){(0,Wf.request)(
-    {...this.address,path:sc,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),Lb).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Uf=require("node:path");var Fb=6e4,jb=65536,Xs=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new B(Fb);tick(e){return this.
-    schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=x((0,Uf.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
-    o=Number(r),i=o<=s-jb;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(g("memory-limit-l\
-    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var mn=require("node:crypto"),Vf=require("node:events"),Qs=require("node:net");var $b=200,Bb=1e3,Wb=4e3,Ub=16384,Hb=256,Hf=16,Vb=/^[0-9a-f]{32}$/,zs=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new B(
-    Yt);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,Qs.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=Hb,await(0,Vf.once)(
+    this.runOnce()}};var IE=6e4,kE=5e3,_E=1e3,NE=500,fo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return e>=this.dueAt&&(this.dueAt=ft(e,this.aheadMs===void 0?kE:IE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=CE(r,s);let o=Math.abs(this.aheadMs??0)>=aa;o!==this.isSkewed&&n(o?y("clock-skew\
+    ed",{aheadMs:Math.round(this.aheadMs??0)}):y("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
+    let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Me(a).get("server_time_usec"))/1e3,
+    c=i>=s&&i-s<=NE;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},_E)})}};function CE(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
+    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var mo=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
+    isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
+    void 0&&this.redis.order("check",e)}catch{}}};var Wm=require("node:http");var DE=250,FE=3e3,ho=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+FE,this.connect()}context;address;downAt;connect(){(0,Wm.request)(
+    {...this.address,path:xl,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
+    ()=>this.connect(),DE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Um=require("node:path");var jE=6e4,$E=65536,yo=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new B(jE);tick(e){return this.
+    schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=M((0,Um.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
+    o=Number(r),i=o<=s-$E;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(y("memory-limit-l\
+    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var vn=require("node:crypto"),Vm=require("node:events"),So=require("node:net");var BE=200,WE=1e3,UE=4e3,HE=16384,VE=256,Hm=16,GE=/^[0-9a-f]{32}$/,go=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new B(
+    en);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,So.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=VE,await(0,Vm.once)(
     this.server.listen({port:this.props.port,host:e}),"listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){return this.heartbeats.startIfDue(
-    e)&&!this.masterHeartbeats&&this.heartbeat(Yt),this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.masterHeartbeats??=
-    setInterval(()=>this.heartbeat(xn),xn).unref():(clearInterval(this.masterHeartbeats),this.masterHeartbeats=void 0);for(let n of this.sessions)n.send(this.payload)}close(){
+    e)&&!this.masterHeartbeats&&this.heartbeat(en),this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.masterHeartbeats??=
+    setInterval(()=>this.heartbeat(Wn),Wn).unref():(clearInterval(this.masterHeartbeats),this.masterHeartbeats=void 0);for(let n of this.sessions)n.send(this.payload)}close(){
     this.isClosed=!0,clearInterval(this.masterHeartbeats),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}heartbeat(e){for(let n of this.sessions)
-    n.heartbeat(e)}dial(e){if(this.isClosed)return;let n=(0,Qs.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.
-    destroy(),Bb).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),$b).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new wa(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=Gb(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    n.heartbeat(e)}dial(e){if(this.isClosed)return;let n=(0,So.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.
+    destroy(),WE).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),BE).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Ha(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=YE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
-    wa=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
+    Ha=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
-    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,mn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
+    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,vn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(e){this.silentMs+=e,this.silentMs>Wb?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>Ub)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(Vb.
+    `)}heartbeat(e){this.silentMs+=e,this.silentMs>UE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>HE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(GE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
-    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,mn.timingSafeEqual)(
+    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,vn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
-    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Hf){let i=Array.from({length:Hf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
+    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Hm){let i=Array.from({length:Hm},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,mn.createHmac)("sha256",i).update(o).digest("base64url"))}};function Gb(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,vn.createHmac)("sha256",i).update(o).digest("base64url"))}};function YE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||
-    !e(r))throw new Error("the report is invalid");return n}var Yb=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],qb=1e3,Kb=1e4,Js=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new oe({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
-    qb:Kb,r=rt(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),rt(e,n))}};
-    function Gf(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:Ht(n,s),endpointOf:o,
-    now:()=>i.now()};return new Js(a,Yb,e)}function Yf(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Js(Me(t,n.local,"lease-events"),[Nn],o=>{Xb(o,r.servers,
-    s)&&e()})}function Xb(t,e,n){let[,r,s]=t;return r===Nn&&typeof s=="string"&&e.includes(n.canonical(s))}var qf=require("node:path");var Zs=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
-    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:Ht(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>zb(r.dataDir):void 0,onReady:d?
-    ()=>this.setDebug():void 0},l=new Qt(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
-    (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
-    context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?
-    [c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:v,heardMs:S,downAfterMs:A}=Pe(u);if(m.host==="")return!1;let w=E=>m.flags.includes(E),P=l;if(l=
-    w("failover_in_progress"),l&&!P)return"again";s.master=gr(f??null)?.host??m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w(
-    "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:m.id!=="",isForced:w(
-    "force_failover"),heardMs:S,downAfter:A,hasLinkedReplica:n.view?.hasLinkedReplica},$=Hc(G,n.view);return n.view=G,n.viewAt=p,$?"same":!0}},replicas:{commands:()=>[
-    ["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!Z(u))return!1;let f=Wt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return s.replicas=f.map(({host:m})=>m),
-    n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&
-    {cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.
-    links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(g("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
-    let n=Ye(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
-    i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<Ti?"same":!0}};function ba(t){let e=x((0,qf.join)(t,"sentinel","sentinel.conf"))??"";return kr(/^tls-cert-file .*$/m.exec(
-    e)?.[0]??"")}function Kf(t){let e=t.split(`
-    `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function zb(t){let e=ba(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var eo=class{constructor(e){this.context=e;this.servers=new Hr(e),this.sentinels=new Zs(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
-    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return Xc(
-    n,s,i?o:void 0)}confirmQuery(e){return zc(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function ar(t){return t.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=e.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+2).split(" ",1)[0]??""};return{host:Ra(n("addr")),
-    field:n}})}function Ra(t){return t.replace(/:\d+$|[[\]]/g,"")}function Xf({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),
-    isSubscriber:e("flags").includes("P")}}function to(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("idle"))*
-    1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}var zf=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Qf(t){let e=o=>te(t,o,0),n=(o,i)=>te(Sn(t.
+    !e(r))throw new Error("the report is invalid");return n}var qE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],KE=1e3,XE=1e4,vo=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new de({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
+    KE:XE,r=ft(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),ft(e,n))}};
+    function Gm(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:Qt(n,s),endpointOf:o,
+    now:()=>i.now()};return new vo(a,qE,e)}function Ym(t,e){let{settings:n,plan:r,memberNames:s}=t;return new vo(_e(t,n.local,"lease-events"),[Hn],o=>{zE(o,r.servers,
+    s)&&e()})}function zE(t,e,n){let[,r,s]=t;return r===Hn&&typeof s=="string"&&e.includes(n.canonical(s))}var qm=require("node:crypto"),wo=require("node:fs"),Va=require("node:path");var bo="switchover.json";function Km(t,e){let n=(0,Va.join)(t,bo),r=(0,wo.existsSync)(n)?M(n):void 0;if(r!==void 0)try{X(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    s.unixMs)?{...Ga(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Ga(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Eo(t,e){let n=(0,Va.join)(
+    t,bo),r=`${n}.${(0,qm.randomUUID)()}`;Fe(r,JSON.stringify({...e,unixMs:Date.now()}));try{return(0,wo.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{
+    X(r)}}var Ro=class{constructor(e){this.context=e;this.servers=new ds(e),this.sentinels=new Vr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return Dl(
+    n,s,i?o:void 0)}confirmQuery(e){return Fl(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function yr(t){return t.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=e.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+2).split(" ",1)[0]??""};return{host:qa(n("addr")),
+    field:n}})}function qa(t){return t.replace(/:\d+$|[[\]]/g,"")}function Xm({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),
+    isSubscriber:e("flags").includes("P")}}function Ao(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("idle"))*
+    1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}var zm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Qm(t){let e=o=>re(t,o,0),n=(o,i)=>re(On(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&r(/^db\d+$/,"expires")>0,keys:r(
     /^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_last_write_status")==="err",hasAofRewriteFailed:t.
     get("aof_last_bgrewrite_status")==="err",hasSnapshotFailed:t.get("rdb_last_bgsave_status")==="err",counters:{commands:e("total_commands_processed"),commandSeconds:r(
     /^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hits"),misses:e("keyspace_misses"),evictedKeys:e(
     "evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmdstat_subscribe","rejected_calls"),"maxmemory-cli\
-    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var em=6e4,Jf=em+1e4,Zf=5e3,Qb=500,xa=1500,Jb=["SET",xt,"","XX"],Ma=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
+    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var eh=6e4,Jm=eh+1e4,Zm=5e3,QE=500,Xa=1500,JE=["SET",kt,"","XX"],Ka=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
     counters,o=s!==void 0&&r.commands<s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=
-    o?[]:this.baselines.filter(i=>n-i.at<Jf),n-(this.baselines.at(-1)?.at??-1/0)>=Zf&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
-    at>Jf)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Zf)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Ol(s.counters,
-    r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}},no=class{constructor(e,n,r){this.context=e;
-    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Ma;refusal;readings=new B(em);refreshing;refreshedAt=-1/0;tick(e){return this.
-    link?(this.readings.startIfDue(e)&&this.read(),this.readings.due):1/0}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<Qb?
-    this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await Aa(this.link,["INFO",...zf]);if(e?.
-    kind!=="reply")return;let n=Qf(Ye(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now())}async testWrite(){if(!this.shouldAcceptWrites()){
-    this.refusal=void 0;return}let e=new oe(Me(this.context,this.context.settings.local,"test-write")),n=await Aa(e,Jb);e.abort(),this.refusal=n.kind==="reply"||!this.
-    shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow comm\
-    and or CLIENT PAUSE blocks it."};let n=tt(e),{clients:r=0,maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of c\
-    lients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){
-    let e=this.link&&await Aa(this.link,["CLIENT","LIST"]),[n]=e?.kind==="reply"?to(ar(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} o\
-    f them come from ${n.host}.`:""}}};function Aa(t,e){return new Promise(n=>t.ask(e,n,xa))}var Zb=["failover-completed","promotion-announced"],ro=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){Zb.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    o?[]:this.baselines.filter(i=>n-i.at<Jm),n-(this.baselines.at(-1)?.at??-1/0)>=Zm&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
+    at>Jm)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Zm)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Rp(s.counters,
+    r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}},xo=class{constructor(e,n,r){this.context=e;
+    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Ka;refusal;changedUsers=[];firstPermissions=new Map;readings=new B(eh);refreshing;refreshedAt=-1/0;tick(e){
+    return this.link?(this.readings.startIfDue(e)&&this.read(),this.readings.due):1/0}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
+    QE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await Mo(this.link,["INFO",...zm]);if(e?.
+    kind!=="reply")return;let n=Qm(Me(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){let{settings:e,
+    userPasswords:n}=this.context,r=e.users&&this.link&&await Mo(this.link,["ACL","LIST"]);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.map(i=>String(i).split(
+    " ")),o=s.some(([,i])=>i?.startsWith(Nc));this.changedUsers=(o?[]:We(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(i,a,n?.hashesOf(i)??[]);
+    return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||
+    this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.get(e)?void 0:"has o\
+    ther permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new de(_e(this.context,this.context.settings.
+    local,"test-write")),n=await Mo(e,JE);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind===
+    "silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=xe(e),{clients:r=0,maxClients:s=1/0}=this.
+    history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await Mo(this.link,["CLIENT","LIST"]),[n]=e?.kind==="rep\
+    ly"?Ao(yr(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Mo(t,e){return new Promise(n=>t.
+    ask(e,n,Xa))}var ZE=["failover-completed","promotion-announced"],Oo=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){ZE.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Pa=require("node:crypto"),io=require("node:fs"),ao=require("node:path"),im=require("node:timers/promises");function tm(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var so=1,Oa="in use";function nm(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function oo(t){return tm(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),so)}var rm=require("node:http"),sm=require("node:stream/consumers");var eE=3e3;async function He({local:t,agentPort:e}){return(0,sm.text)(await Fs((0,rm.request)({host:t,port:e,path:"/status?refresh",timeout:eE})))}var Ta="switchover.json";async function am(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
-    n=0,r]=e.map(Number),s=(0,Pa.randomUUID)(),o=(0,ao.join)(t.runDir,Ta);if(!ka(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier swit\
-    chover request is still pending"};let i=performance.now();for(;performance.now()-i<4e4;){await(0,im.setTimeout)(250);let d=(await He(t).then(oo,()=>{}))?.switchovers?.
-    find(c=>c.id===s);if(d)return d;if(performance.now()-i>5e3&&x(o)?.includes(s))return X(o),{id:s,outcome:"refused",reason:"the agent did not read the request in \
-    time"}}throw new Error(`The agent reported no result within ${4e4/1e3} s. It may have been restarted.`)}function dm(t,e){let n=(0,ao.join)(t,Ta),r=(0,io.existsSync)(
-    n)?x(n):void 0;if(r!==void 0)try{X(n);let s=JSON.parse(r);return Number.isSafeInteger(s.unixMs)?{...Ia(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}
-    function Ia(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be \
-    a string, and 'epoch' and 'to' must be whole numbers")}function ka(t,e){let n=(0,ao.join)(t,Ta),r=`${n}.${(0,Pa.randomUUID)()}`;Ie(r,JSON.stringify({...e,unixMs:Date.
-    now()}));try{return(0,io.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{X(r)}}var mm=require("node:fs"),Na=require("node:net"),hm=require("node:path");var lm=5e3,cm=1e4,nE=3e4,rE=6e4;function um(){return{polledAt:Number.NEGATIVE_INFINITY}}function pm(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
-    announcesAddresses)return{memory:e,orders:[],why:Oa};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
-    ...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.
-    own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[g("certificate-in-use",{id:n})],why:Oa}:{memory:o,orders:i,
-    log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which certificate the local Sentinel\
-     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<rE)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=sE(t,t.own);if(p!==void 0)return{memory:{
-    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?cm*(1+t.own):cm,v=t.sentinels.every((A,w)=>w===t.own||fm(A))?m:nE;if(r-f<v)return{memory:{
-    ...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,
-    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[g("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function sE({sentinels:t,current:e},n){
-    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!fm(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
-    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function fm({healthy:t,
-    untrusted:e}){return t||e===!0}var co=class{constructor(e,n=pm){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=um();schedule=new B(lm);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
-    return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
-    n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
-    sentinels:o,own:a,announcesAddresses:d},{memory:u,orders:p,log:f=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let y of f)n.log(y);for(let y of p)
-    this.execute(y)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Ca=1e3,lo=864e5,oE=14*lo,uo=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
-    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new co(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
-    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/lo*10)/10,...this.ignored!==void 0&&
-    {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
-    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,Na.isIP)(
-    i)!==0&&(0,Na.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
-    current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
-    let{value:o,fault:i}=at(s.dir,dt(n,s));if(!o){i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
-    return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(g("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>oE||e-this.warnedAt<lo)return;this.
-    warnedAt=e;let s=Number((r/lo).toFixed(1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
-    context,r=Object.entries(si(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(g("error",{},`the server rejected the new certificate: ${o.message}`))};
-    this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,Ca)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
-    nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:ba(r.
-    dataDir);e(i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
-    r=n&&await _a(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&Z(r.reply)?kr(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
-    endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await De(s,["PING"],Ca,le)).kind!=="untrusted"}async askSentinel(e){
-    let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([_a(n,["SENTINEL","MASTER",this.context.settings.masterName]),
-    _a(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=Pe(
-    r.reply).master,a=Kf(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
-    tls?.dir??"";return Object.values(q).map(n=>{let r=(0,mm.statSync)((0,hm.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function _a(t,e){
-    return new Promise(n=>t.ask(e,n,Ca))}var aE=2e3,ym=5e3,dE=100,cE=1e3,po=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
-    passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new eo(e);let{servers:f,sentinels:m}=this.transport,y=new ls(s.dataDir);this.lifecycle=new Ys(
-    e,y,n,()=>this.driver.peers.isLocalConnected);let{redis:v,sentinel:S,volume:A}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.lifecycle.poll(w);let P=this.
-    lifecycle.loadState(),{data:G,sentinelState:$}=this.lifecycle;this.recordFile=new tn(s.dataDir);let E={agentId:(0,gm.randomBytes)(8).toString("hex"),epochRecord:this.
-    recordFile.read(),server:v.process,sentinel:S.process,data:G,sentinelState:$,promoteOrdered:!1},me=new $s(e,ae=>this.executor.enqueueWrite("save-incarnation",ae));
-    this.driver=new Ns({host:this,plan:o,transport:this.transport,observed:E,savedMemory:P,incarnation:me});let{peers:Ge,results:Vh}=this.driver,nd=new ns(e,m,Ge.sentinels,
-    E.agentId),Gh=new Gr(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let Yh=new Yr(e,v,S,()=>A.prepareStart(this.lifecycle.
-    data),ae=>this.lifecycle.started(ae));this.executor=new Jr(e,f,nd,Yh,y,Vh,Gh,()=>this.lifecycle.readData(),ae=>Ge.expireServer(ae)),this.passwordRotations=tu(e).
-    map(ae=>new ms(e,ae,this.transport,Ge.sentinels,nd));let rd=()=>S.process.state==="running",fr=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new uo(
-    e,a,this.transport,rd,fr),this.userPasswordRotation=d&&new hs(e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new cs(e,m,rd,fr)),o.hasServer&&
-    (this.clockSkew=new qs(e,f),this.memoryLimit=new Xs(e,s.memory,v),this.workload=new no(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new os(e,this.transport,
-    {lastView:()=>Ge.sentinels.get(o.nearest)?.view,killSentinel:fr,downAfter:()=>this.memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.
-    driver.reapply("down-after"),wasWritable:()=>{b(this.observed)?.role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},isConverting:()=>A.
-    isConverting,log:ae=>this.log(ae)});let qh=[this.peerNetwork,Gf(e,()=>Ge.expireNearest()),$t(o)&&o.hasServer&&Yf(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,
-    this.userPasswordRotation,new us(s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new Dr(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,this.settingsGuard,
-    s.snapshots&&new as(e,A,f,()=>b(this.observed)?.loading===!1,ae=>this.executor.enqueueWrite("convert-data",ae)),wd(s.runDir)&&new br(e,this.transport,{isChangingMaster:()=>this.
-    isChangingMaster,restartSentinel:fr,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=qh.filter(ae=>!!ae)}context;whenDecided;clock;counters=new ro;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new B(
-    1e3);proxyCheckedAt=-1/0;stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var eR=2e3,th=5e3,tR=1e4,nR=100,rR=1e3,Po=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new Ro(e);let{servers:f,sentinels:m}=this.transport,g=new qs(s.dataDir);this.lifecycle=new Is(
+    e,g,n,()=>this.driver.peers.isLocalConnected,()=>this.filesChanged());let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.
+    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:G,sentinelState:$}=this.lifecycle;this.recordFile=new un(s.dataDir);let R={agentId:(0,nh.randomBytes)(8).
+    toString("hex"),epochRecord:this.recordFile.read(),server:v.process,sentinel:S.process,data:G,sentinelState:$,promoteOrdered:!1},ge=new Ms(e,ne=>this.executor.enqueueWrite(
+    "save-incarnation",ne));this.driver=new po({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ge});let{peers:Ee,results:ky}=this.driver,
+    gd=new js(e,m,Ee.sentinels,R.agentId),_y=new ls(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let Ny=new us(e,v,S,ne=>E.
+    prepareStart(this.lifecycle.data,ne),ne=>this.lifecycle.started(ne));this.restartSnapshot=new Ds(e,f,this.lifecycle),this.executor=new hs(e,f,gd,Ny,g,ky,_y,()=>this.
+    lifecycle.readData(),ne=>Ee.expireServer(ne),this.restartSnapshot),this.passwordRotations=fp(e).map(ne=>new _s(e,ne,this.transport,Ee.sentinels,gd));let Sd=()=>S.
+    process.state==="running",Er=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new qr(e,a,this.transport,Sd,Er),this.userPasswordRotation=d&&new Ys(
+    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new Gs(e,m,Sd,Er)),o.hasServer&&(this.clockSkew=new fo(e,f),this.memoryLimit=new yo(e,
+    s.memory,v),this.workload=new xo(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ws(e,this.transport,{lastView:()=>Ee.sentinels.get(o.nearest)?.view,killSentinel:Er,
+    downAfter:()=>this.memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),wasWritable:()=>{b(this.observed)?.
+    role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:ne=>this.log(ne)});let Cy=[
+    this.peerNetwork,Gm(e,()=>Ee.expireNearest()),qt(o)&&o.hasServer&&Ym(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new Ks(
+    s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new ss(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,o.hasServer&&new mo(v,s.memory,()=>this.memory.
+    durable.seenAsMaster),this.settingsGuard,s.snapshots&&new Hs(e,E,f,()=>b(this.observed)?.loading===!1,ne=>this.executor.enqueueWrite("convert-data",ne)),dc(s.runDir)&&
+    new Dr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:Er,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=Cy.filter(ne=>!!ne)}context;whenDecided;clock;counters=new Oo;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new B(
+    tR);proxyCheckedAt=-1/0;stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
-    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Kp(this.
+    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Dm(this.
     observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
-    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new zs({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
+    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new go({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
     i=>s?.(i,e.peerPort).host??i),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.
     driver.reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&
-    (this.gateway=new Ks(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
-    "*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new B(dE)};try{(0,fo.watch)(
-    e.runDir,{persistent:!1},()=>{this.fileCheck.makeDue(),this.changed()}).on("error",r)}catch(s){r(s)}}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=
-    this.clock.now()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.
-    pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;
-    s!==this.rolePasswords&&this.memory.member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,
-    e.isProxied=n-this.proxyCheckedAt<aE,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;let o=this.gateway?.downAt??1/0;return e.isGatewayDown=
-    n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.
-    write(e)}catch(r){throw setTimeout(()=>n(!1),cE),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.
-    log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(
-    n?.pendingSince,e.now),this.counters.role(M(n,e.now-ym)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{durable:e,switchover:n,member:r}=this.memory,s=e.
-    fenced||n.current!==void 0||r.isDeposed;return b(this.observed)?.role==="master"&&!s}get isChangingMaster(){let{observed:e,memory:n}=this,{failoverInProgress:r}=N(
-    e,e.now-ym);return r||n.switchover.current!==void 0||Qn(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.poll(n);let s=(0,fo.existsSync)((0,La.join)(
-    r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=dm(r,e.realNow)??e.switchover;let o=x((0,La.join)(r,"promote"));e.promoteOrdered=
-    o!==void 0,e.acceptsEmpty=o==="--empty"}};var Da=require("node:path");var hn=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Da.join)(e,"user-passwords"),this.stored=lE(x(this.path))}dir;users;path;stored;hashesOf(e){
-    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=ue((0,Da.join)(this.dir,r));if(s===void 0)return{
-    user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=qe(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
-    changed:!0})});return n.some(({changed:r})=>r)&&(U(this.path,JSON.stringify(e)),this.stored=e),n}};function lE(t){try{return JSON.parse(t??"{}")}catch{return{}}}var vm=require("node:crypto"),ho=require("node:fs"),dr=require("node:path");var Sm="cli-password.",uE=6e4;function wm(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    (this.gateway=new ho(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
+    "*")?void 0:n.split(" ")[0])}stop(){return this.restartSnapshot.finish().catch(({message:e})=>this.log(y("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
+    log:n}=this.context,r=({message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new B(nR)};try{(0,To.watch)(e.runDir,{persistent:!1},()=>this.filesChanged()).on(
+    "error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=this.clock.now()}defer(e){
+    setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n);let r=this.
+    fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;s!==this.rolePasswords&&
+    this.memory.member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,e.isProxied=n-this.proxyCheckedAt<
+    eR,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?r:Math.min(
+    r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(
+    ()=>n(!1),rR),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){
+    let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(
+    O(n,e.now-th)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{durable:e,switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return b(
+    this.observed)?.role==="master"&&!s}get mayLackData(){return this.memory.durable.restart!==void 0||!b(this.observed)||rt(this.observed)}get isChangingMaster(){let{
+    observed:e,memory:n}=this,{failoverInProgress:r}=C(e,e.now-th);return r||n.switchover.current!==void 0||mr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
+    this.lifecycle.poll(n);let s=(0,To.existsSync)((0,za.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Km(r,e.realNow)??e.
+    switchover;let o=M((0,za.join)(r,"promote"));e.promoteOrdered=o!==void 0,e.acceptsEmpty=o==="--empty"}};var Qa=require("node:path");var wn=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Qa.join)(e,"user-passwords"),this.stored=sR(M(this.path))}dir;users;path;stored;hashesOf(e){
+    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=pe((0,Qa.join)(this.dir,r));if(s===void 0)return{
+    user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=je(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
+    changed:!0})});return n.some(({changed:r})=>r)&&(U(this.path,JSON.stringify(e)),this.stored=e),n}};function sR(t){try{return JSON.parse(t??"{}")}catch{return{}}}var sh=require("node:crypto"),ko=require("node:fs"),gr=require("node:path");var rh="cli-password.",oR=6e4;function oh(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=pE(t,e,r);for(let{path:a,modifiedAt:d}of bm(t.runDir,new RegExp(`^${Sm}`)))Date.now()-d>uE&&X(a);let o=(0,dr.join)(t.runDir,`${Sm}${(0,vm.randomUUID)()}`);
-    Ie(o,`${s??""}
-    `);let i=[...fE(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function pE(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:it(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=ue((0,dr.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return mo(t,e);let a=r&&wt.find(c=>c===n);if(a)return we(mo(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
-    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function mo({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
-    "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=ie.load(n,ue(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function fE(t,e){let n=Cr(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
-    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=bm(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
-    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,dr.join)(o.path,q[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function bm(t,e){return(0,ho.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,dr.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ho.statSync)(n,{throwIfNoEntry:!1})?.
-    mtimeMs??0}))}var yo=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
-    this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
-    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Am=require("node:net");function Em(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
-    {host:r,port:s}:void 0}function Rm({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var ja=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Mm(t,e){let n=new $a(t),r=e(n);if(n.problems.
-    length>0)throw new ja(n.problems);return r}var $a=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
-    a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
-    let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
-    return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>Fa(s).length>0&&Fa(s).every(mE),r=Fa(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Em(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
-    "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Fa(t){return t.split(" ").filter(e=>e!=="")}function mE(t){return(0,Am.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function xm(t){return Mm(t,hE)}function hE(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
-    text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||o<u.length||t.problems.push(`${l} must name a host for ordinal ${o}, got ${u.length} host(s\
-    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...id(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
-    text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
-    port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has(
-    "GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
-    sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
-    00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
-    optional("STANDBY")==="no",mayRestore:t.has("RESTORE")&&t.oneOf("RESTORE",["yes","no"])==="yes",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="\
-    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:yE(t),exporter:gE(t),tls:SE(t),users:wE(t),usersDir:t.has(
-    "USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.
-    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function yE(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
-    void 0?"none":{file:e}}function gE(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function SE(t){
-    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:vE(t)}}function vE(t){
-    if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","pre\
-    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function wE(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
-    optional("DRILL_USER")}}var wo=require("node:os"),jm=require("node:timers/promises");var Pm=require("node:net");var Om=6381;async function Tm(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=cr(t),d=(p,...f)=>De({...p,tls:a},f,2500,le),c=async(p,f)=>Ba(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...j(t,"agent",EE(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?gr(m.reply):
-    void 0;return y?{...Ba(p,i,await d(y,"PING")),master:Rm(y)}:Ba(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,Om)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Ba(t,e,n){let r=(0,Pm.isIP)(t)===0?t.replace(
-    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:tt(n)}}function EE({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
-    return ie.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function cr(t){if(!t.tls||!Ke(t))return;let{value:e,fault:n}=at(t.tls.dir,dt(t,t.tls));if(!e)
-    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}var km=require("node:timers/promises");var RE=200,_m=5,AE=1e3,Im=120;async function Nm(t,e,n){let r=[...e].flatMap(([a,d])=>/^db\d+$/.test(a)?[{db:Number(a.slice(2)),keys:te(Sn(d),"keys",0)}]:[]),s=new Ua,
+    tics":"default"),s=iR(t,e,r);for(let{path:a,modifiedAt:d}of ih(t.runDir,new RegExp(`^${rh}`)))Date.now()-d>oR&&X(a);let o=(0,gr.join)(t.runDir,`${rh}${(0,sh.randomUUID)()}`);
+    Fe(o,`${s??""}
+    `);let i=[...aR(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function iR(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:We(t);
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=pe((0,gr.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
+    let i=r?.default!=="closed";if(n==="default"&&i)return Io(t,e);let a=r&&Mt.find(c=>c===n);if(a)return Oe(Io(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
+    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Io({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
+    "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=ie.load(n,pe(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function aR(t,e){let n=ns(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=ih(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
+    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,gr.join)(o.path,Y[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
+    ey",i("key")]}function ih(t,e){return(0,ko.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,gr.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ko.statSync)(n,{throwIfNoEntry:!1})?.
+    mtimeMs??0}))}var Co=require("node:os"),vh=require("node:timers/promises");var ch=require("node:net");function ah(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
+    {host:r,port:s}:void 0}function dh({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}async function lh(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=Sr(t),d=(p,...f)=>Be({...p,tls:a},f,2500,me),c=async(p,f)=>Ja(p,f,await d(
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...j(t,"agent",cR(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=m.kind==="reply"?Cr(m.reply):
+    void 0;return g?{...Ja(p,i,await d(g,"PING")),master:dh(g)}:Ja(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
+    void 0?[]:n.map(p=>c(p,wp)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Ja(t,e,n){let r=(0,ch.isIP)(t)===0?t.replace(
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:xe(n)}}function cR({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    return ie.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function Sr(t){if(!t.tls||!Je(t))return;let{value:e,fault:n}=lt(t.tls.dir,ut(t,t.tls));if(!e)
+    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}var ph=require("node:timers/promises");var lR=200,fh=5,uR=1e3,uh=120;async function mh(t,e,n){let r=[...e].flatMap(([a,d])=>/^db\d+$/.test(a)?[{db:Number(a.slice(2)),keys:re(On(d),"keys",0)}]:[]),s=new ed,
     o=performance.now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELEC\
-    T",String(d));let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(RE)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,v]of f.
-    entries())s.add(d,v,m[y]);l=p,await(0,km.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:r.reduce((a,{
-    keys:d})=>a+d,0),isComplete:i}}function So(t){return t.length>Im?`${t.slice(0,Im)}\u2026`:t}function ME(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??
-    ""}*`}var Ua=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!="number")return;let s=ME(n),o=this.patterns.size<AE||this.patterns.has(s)?s:"*",{keys:i=0,
-    bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[_m-1]?.bytes??0))return;let d=this.largest.filter(c=>c.
-    db!==e||c.name!==So(n));this.largest=vo([...d,{db:e,name:So(n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+
-    r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:vo(e)}}};function vo(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,_m)}var Cm=8e3,xE=128,OE=5,$m=/^(agent|sentinel|gateway)-|^diagnose$/;async function Bm(t,e){(0,wo.setPriority)(wo.constants.priority.PRIORITY_LOW);let n=["default",
-    Td,...t.usersDir===void 0?[]:it(t)],r=async i=>{let[a,d]=await Promise.all([PE(i),Fm(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:Nm(
+    T",String(d));let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(lR)),m=await Promise.all(f.map(g=>t("MEMORY","USAGE",g)));for(let[g,v]of f.
+    entries())s.add(d,v,m[g]);l=p,await(0,ph.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:r.reduce((a,{
+    keys:d})=>a+d,0),isComplete:i}}function _o(t){return t.length>uh?`${t.slice(0,uh)}\u2026`:t}function pR(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??
+    ""}*`}var ed=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!="number")return;let s=pR(n),o=this.patterns.size<uR||this.patterns.has(s)?s:"*",{keys:i=0,
+    bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[fh-1]?.bytes??0))return;let d=this.largest.filter(c=>c.
+    db!==e||c.name!==_o(n));this.largest=No([...d,{db:e,name:_o(n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+
+    r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:No(e)}}};function No(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,fh)}var hh=8e3,fR=128,mR=5,wh=/^(agent|sentinel|gateway)-|^diagnose$/;async function bh(t,e){(0,Co.setPriority)(Co.constants.priority.PRIORITY_LOW);let n=["default",
+    _c,...t.usersDir===void 0?[]:We(t)],r=async i=>{let[a,d]=await Promise.all([hR(i),Sh(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:mh(
     i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    Lm(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Lm(t,"sentinel",i=>Fm(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function Lm(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:cr(t),connectTimeoutMs:Cm,...j(t,"diag\
-    nostics",mo(t,e))},s=Mt.open(r,{limits:le,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Cm);if(i.kind!=="reply")
-    throw new Error(tt(i));return i.reply})}finally{s.close()}}async function PE(t){let e=await Dm(t);await(0,jm.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([Dm(
-    t),t("SLOWLOG","GET",String(xE)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=te(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!$m.test(l)&&!c.endsWith(`:${n.get("\
-    master_port")}`),d=ar(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await IE(
-    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:to(d).slice(0,OE),readers:vo(d.map(Xf).filter(({bytes:c})=>c>0))}}async function Dm(t){
-    let e=Ye(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||TE.test(n)))}var TE=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function IE(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:So(m),bytes:y}:
-    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:Ra(u)}});return Promise.all(i)}async function Fm(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=ar(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||wt.some(d=>d===i);return!o||a||$m.
+    yh(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?yh(t,"sentinel",i=>Sh(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function yh(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:Sr(t),connectTimeoutMs:hh,...j(t,"diag\
+    nostics",Io(t,e))},s=At.open(r,{limits:me,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,hh);if(i.kind!=="reply")
+    throw new Error(xe(i));return i.reply})}finally{s.close()}}async function hR(t){let e=await gh(t);await(0,vh.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([gh(
+    t),t("SLOWLOG","GET",String(fR)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=re(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!wh.test(l)&&!c.endsWith(`:${n.get("\
+    master_port")}`),d=yr(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await gR(
+    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:Ao(d).slice(0,mR),readers:No(d.map(Xm).filter(({bytes:c})=>c>0))}}async function gh(t){
+    let e=Me(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||yR.test(n)))}var yR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function gR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,g=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof g=="number"?{name:_o(m),bytes:g}:
+    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:qa(u)}});return Promise.all(i)}async function Sh(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=yr(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Mt.some(d=>d===i);return!o||a||wh.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
-    s("age-seconds"))}})}var Xm=require("node:timers/promises");function I(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Se(t,e,n){return{...I(t,e,n),type:"counter"}}function Ha(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${kE(a)} ${d}`)]).join(`
-    `)}
-    `}function yt(t){return t?1:0}function kE(t){let e=Object.entries(t).map(([n,r])=>`${n}="${_E(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function _E(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Wm=5e3,NE=1e4;function Um(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=N(e,i-Wm);return Ha("redis_sentinel_agent_",[Vm(),
-    LE(o),...o.workload?DE(o.workload):[],...e.plan.hasServer?FE(t):[],...CE(e.incarnation?.record),I("sentinels_reachable","Number of Sentinels that have reported \
-    a master in the last five seconds.",d.answered),I("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===
-    void 0?0:d.votes),I("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Gm($E(t)),I("last_switchover_seconds","Ho\
-    w long writes were paused in the last switchover.",bo(n.switchover.lastMs)),Se("failovers_total","Number of failovers that this agent performed, or announced to\
-     the Sentinels.",r.failovers),I("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?
-    [[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),I("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",
-    bo(n.failover.lastCrashMs)),Se("stalls_total","Number of times that the agent process was stalled.",s.stalls),Se("stalled_seconds_total","Total time that the ag\
-    ent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),I("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
-    1e3),Se("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),I("certificate_expire\
-    s_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),I("resident_memory_bytes","Resident memory of the agent.",
-    process.memoryUsage.rss())])}function Hm(t,e){return Ha("redis_sentinel_agent_",[Vm(),...Gm([...t].map(Ym(e)))])}function Vm(){return I("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function CE(t){return[I("phase","1 for the topology's current phase (such as ac\
-    tive), otherwise 0. Read from this pod's volume.",vs.map(e=>[{phase:e},yt(t?.phase===e)])),I("load_failed","Whether importing the topology's data has failed.",yt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function LE(t){let e=new Map(ss(t).map(({type:n,reason:r})=>[n,r]));return I("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",bi.map(([n])=>[{type:n,reason:e.get(n)??""},yt(e.has(n))]))}function DE({usedMemory:t,
-    maxmemory:e,clients:n,counters:r}){return[I("server_memory_used_bytes","Memory that counts towards maxmemory.",t),I("server_maxmemory_bytes","The maxmemory sett\
-    ing of the server.",e),I("server_clients","Number of connections that count towards maxclients.",n),Se("server_commands_total","Number of commands that the serv\
-    er has executed.",r.commands),Se("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Se("server_cpu_seconds_total","CPU time of th\
-    e server's main thread.",r.cpuSeconds),Se("server_errors_total","Number of error replies.",r.errors),Se("server_evicted_keys_total","Number of keys evicted beca\
-    use of maxmemory.",r.evictedKeys),Se("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",rs.map(s=>[{limit:s},r[s]]))]}function FE({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,memoryLimit:i}=n,a=M(C(t),r-Wm);return[I(
-    "server_up","Whether the server of this pod replies.",yt(a!==void 0)),I("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
-    master"},yt(a?.role==="master")],[{role:"replica"},yt(a?.role==="replica")]]),I("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
-    erved the server of this pod as master.",bo(e.masterSince)),I("server_link_up","Whether the replica is connected to its master.",yt(a?.role==="replica"&&a.linkUp)),
-    I("server_offset_bytes","The replication offset of the server.",a?.offset),...jE(t,a),Se("server_unresponsive_total","Number of times that the server was unresp\
-    onsive for at least half a second.",e.silences),I("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",e.longestSilenceMs/
-    1e3),I("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",bo(o)),I("server_memory_limit_byte\
-    s","Memory limit of the server container.",i?.limit),I("volume_size_bytes","Size of the data volume.",s?.size),I("volume_available_bytes","Free space on the dat\
-    a volume.",s?.available)]}function Va({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=(t.maxLag||NE)).length}function jE(t,e){if(e?.role!=="m\
-    aster")return[];let{offset:n,replicas:r}=e,s=o=>r.map(i=>[{ordinal:String(t.plan.servers.indexOf(i.address))},o(i)]);return[I("replicas_in_sync","Number of conn\
-    ected replicas whose lag is within the limit.",Va(t,e)),I("replica_lag_seconds","Time since the last acknowledgement from each replica.",s(({lagMs:o})=>o/1e3)),
-    I("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(0,n-o.offset)))]}function Gm(t){return[I("waiti\
-    ng","1 for each component of this pod that is waiting, with the reason as a label.",t.map(([e])=>[e,1])),I("waiting_seconds","How long a component of this pod h\
-    as been waiting. A change of reason does not reset it.",t)]}function $E({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),
-    r.map(Ym(n))}function Ym(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function bo(t){return t===void 0?void 0:t/1e3}var Eo=5e3,Ga=["redis","sentinel","master","replica"];function qm(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return BE(t,e);
-    if(t==="sentinel")return Dt(HE(e,r));let o=Dt(UE(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
-    VE(e,n,r):GE(e,r)}function BE(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&WE(e))return;if(t!=="redis")return Lt("the topology is receiving da\
-    ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Dt(`the server does not reply (${s})`)}function WE(t){let{contact:e,info:n}=t.servers.get(
-    t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(rl(n)||Tt(t))}function UE({plan:t,servers:e},n){if(!t.
-    hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.contact??"unknown"}\
-    )`;let{info:s,infoAt:o}=r;if(n-o>Eo)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk o\
-    r from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}
-    function HE({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`th\
-    e Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>Eo?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the\
-     Sentinel reports no master":void 0}function VE(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return Lt("the server is a replica");if(e.durable.
-    fenced)return Lt("the master is isolated, and its writes are paused");if(zn(e.switchover))return Lt("a switchover is in progress");if(e.member.isDeposed)return Lt(
-    "another master is being elected");let s=N(t,n-Eo),o=D(r.sentinels.length);if(s.answered<o)return Dt(`${s.answered} of ${r.sentinels.length} Sentinels reply, an\
-    d ${o} are required`);if(s.master===void 0)return Dt("the Sentinels report two masters");if(s.master!==r.me)return Lt(`the Sentinels report ${s.master} as maste\
-    r`);if(!(s.votes>=o))return Dt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function GE(t,e){let{plan:n}=t,r=t.servers.get(
-    n.me)?.info;if(r?.role!=="replica")return Lt("the server is the master");let s=N(t,e-Eo).master;return s===r.master?void 0:Dt(`the replica replicates from ${r.master}\
-    , but the Sentinels report ${s} as master`)}function Lt(t){return{reason:t,certain:!0}}function Dt(t){return t===void 0?void 0:{reason:t,certain:!1}}var YE=3e4,qE={reason:"the pod does not accept clients yet",certain:!1};function zm(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
-    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>YE?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
-    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=qm(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
-    return l??(u?.isOpen===!1?qE:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},refresh:d=>Promise.
-    race([Promise.all([r?.refresh(),i()?.workload?.refresh()]),(0,Xm.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return Hm(e.reasons,t.realNow());let{
-    observed:c,memory:l,decision:u,counters:p}=d,f=Km(d,r);return Um({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){
-    let d=i();if(!d)return{version:so,waiting:e.all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).
-    join("; ")||"no password",v=Km(d,r);return{version:so,conditions:ss(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,
-    waiting:e.all(m),fenced:l.durable.fenced,isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:Qn(l),why:{...p,password:y,staleVotes:d.
-    staleVotes?.why},transition:o,...s.length>0&&{listeners:Object.fromEntries(s.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.
-    passwordStates,settingChanges:v.settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}
-    var KE={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Km(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(
-    n),a=s?.refusal??(n.isGatewayDown?KE:void 0),{minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:Va(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.
-    durable.fenced,workload:i&&s?.history.status(o.now()),volume:e?.last,certificate:t.renewal?.status,clockAheadMs:t.clockSkew?.aheadMs,memoryLimit:t.memoryLimit?.
-    status,settingChanges:t.settingsGuard.status}}function Qm(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"failing";case"NOLB":return"stoppi\
-    ng";case"DOWN":return"down";default:return}}function Jm(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var Ro=class{waiting=new Set;get size(){
-    return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}recheck(){
-    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var Ao=require("node:crypto");function Ya(t,e){return(0,Ao.createHmac)("sha256",e).update(t).digest("hex")}function Zm(t,e,n){return Ya(`switchover ${t} ${e}`,n)}
-    function Mo(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Ao.timingSafeEqual)(n,r)}var XE=2e3;async function eh({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return zE(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,XE))}),Ds(s.status)}async function zE(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
-    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await un(t);if(!QE(r,String(t.headers[Ss]),n))return{status:401,body:"The signature is invalid. Sign th\
-    e request body with the topology's password."};let o=af(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Ds(i),status:409}:{...Ds(i),status:i.
-    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function QE(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
-    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,we(i,"replication")])).some(i=>Mo(e,Ya(t,i)))}async function th(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await un(t);return JE(n,String(t.headers[Ss]),e)?ka(e.settings.
-    runDir,Ia(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The s\
-    ignature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accept\
-    ed: ${n.message}.`}}}function JE(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
-    [];return[qe(o),qe(i),...d].some(l=>Mo(e,Zm(n.topology,t,l)))}var tR=200,nR=xa+100;function nh({port:t,bind:e,endpoints:n,longPolls:r}){let s=d=>{eh(d,n.incarnation(),r).then(c=>_t(d.response,c))},o=({request:d,response:c})=>{
-    th(d,n.switchover()).then(l=>_t(c,l))},i=()=>({status:200,body:nm(n.status()),contentType:"application/json"}),a=({response:d},c,l)=>{n.refresh(c).then(()=>_t(d,
-    l()))};return nf({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[rn]:s,[$p]:o},get:{[rn]:s,"/livez":()=>Ls(n.livez()),"/startedz":()=>Ls(n.startedz()),
-    "/readyz":d=>rR(d,n,r),"/metrics":d=>a(d,tR,()=>rf(n.metrics())),"/status":d=>d.query.has("refresh")?a(d,nR,i):i()}})}function rR({query:t,request:e,response:n},r,s){
-    let o=Ga.find(u=>u===t.get("of"));if(!o)return{status:400,body:`'of' must be one of ${Ga.join(", ")}, got '${t.get("of")??""}'`};let i=()=>Ls(r.readyz(o)?.reason),
-    a=Qm(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(o),p=Jm(a,u&&{...u,certain:u.certain||
-    d});return p!==void 0&&_t(n,{status:p,body:u?.reason??"ok"}),p!==void 0};if(c())return;let l=s.hold(c,()=>_t(n,i()),d?4e3:250);e.socket.once("close",l)}var rh=require("node:fs/promises"),xo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.measure(),this.measuring}async measure(){
-    let e=await(0,rh.statfs)(this.folder).catch(()=>{});this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail},this.measuring=void 0}};function sh(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...ad(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Mc(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var oh=require("node:fs"),qa=require("node:path");var sR=1e3,oR=["INFO","replication","persistence","keyspace"];async function ih(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=mt(t.dataDir),a=i?.phase===
-    "receiving"||i?.phase==="promoting";a&&await cR(t,e==="--incomplete");let d=new tn(t.dataDir).read()===void 0,c=await He(t).then(S=>oo(S).isCandidate,()=>!1),l=qo(
+    s("age-seconds"))}})}var Ah=require("node:fs"),td=require("node:path");var Eh=require("node:http"),Rh=require("node:stream/consumers");var SR=3e3;async function ze({local:t,agentPort:e}){return(0,Rh.text)(await As((0,Eh.request)({host:t,port:e,path:"/status?refresh",timeout:SR})))}var vR=1e3,wR=["INFO","replication","persistence","keyspace"];async function Mh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=ht(t.dataDir),a=i?.phase===
+    "receiving"||i?.phase==="promoting";a&&await AR(t,e==="--incomplete");let d=new un(t.dataDir).read()===void 0,c=await ze(t).then(S=>$r(S).isCandidate,()=>!1),l=Pr(
     t);if(!l)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let u=t.passwordFile,p=u===void 0?ie.
-    none():ie.load(r,ue(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=lR(t,l),m=[];for(let[S,A]of _r(t,l).
-    servers.entries()){let w=await iR(t,f(A,o),p),P=Bt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${A} is master, so there is nothing to promote. To move the\
-     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?hr(w):void 0})}let y=(0,oh.existsSync)((0,qa.join)(n,"redis.waiting"));if(!a&&!y&&
-    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await dR(t,
-    e==="--empty");let v=a?"":aR(m,t.ordinal);return U((0,qa.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function iR(t,e,{
-    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...j(t,"agent",s)},i=await De(o,oR,sR,le);if(i.kind!=="denied")return i.kind==="reply"?String(
-    i.reply):""}return""}function aR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?sn(
-    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${mu({kept:n,destroyed:r}).replace(`
-    `,". ").replace(/ +/g," ")}.`}async function dR(t,e){let{memory:n,known:r}=JSON.parse(await He(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
-    {}).map(u=>u.report),i=s&&_i(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new ht(t.dataDir,t.persistent,t.snapshots),
-    {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?fi(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
-    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!Tt(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
-     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function cR(t,e){let{incarnation:n}=JSON.parse(await He(
+    none():ie.load(r,pe(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=MR(t,l),m=[];for(let[S,E]of Ir(t,l).
+    servers.entries()){let w=await bR(t,f(E,o),p),P=Kt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
+     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?_r(w):void 0})}let g=(0,Ah.existsSync)((0,td.join)(n,"redis.waiting"));if(!a&&!g&&
+    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await RR(t,
+    e==="--empty");let v=a?"":ER(m,t.ordinal);return U((0,td.join)(n,"promote"),e??""),y("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function bR(t,e,{
+    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...j(t,"agent",s)},i=await Be(o,wR,vR,me);if(i.kind!=="denied")return i.kind==="reply"?String(
+    i.reply):""}return""}function ER(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?fn(
+    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${Qp({kept:n,destroyed:r}).replace(`
+    `,". ").replace(/ +/g," ")}.`}async function RR(t,e){let{memory:n,known:r}=JSON.parse(await ze(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
+    {}).map(u=>u.report),i=s&&pa(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new yt(t.dataDir,t.persistent,t.snapshots),
+    {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?Bi(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
+    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!nt(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
+     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function AR(t,e){let{incarnation:n}=JSON.parse(await ze(
     t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||t.ordinal!==
     r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error("A \
     mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'mig\
     rateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
-    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function lR(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({
-    host:c,port:l});if(!n)return o;let{value:i,fault:a}=at(n.dir,dt(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Lr(t,new Kt({tls:n,runDir:r,local:s},
-    i),e)??o}function ah(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var uR=3e4,pR=32,fR=ah("agent",process.stderr);function fe(t){fR({event:t.name,...t.fields,message:ud(t)})}var Oo=class{constructor(e,n=fe){this.now=e;this.emit=
-    n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
-    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<uR)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>pR&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var dh=require("node:crypto"),ch=require("node:path");async function lh(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
-    ""?[]:it(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,ch.join)(o,u))].map(u=>{let{value:p,fault:f}=ue(u);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>ie.load(s,{},u)),l=new hn(s,o,i);return{acceptedFor:await mR(t,i,e),isCurrent:d.
-    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function mR(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
-    redisPort:i,sentinelPort:a}=t,d=cr(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await De({host:r,port:l,tls:d},["AUTH",f,m],2500,
-    le);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${tt(
-    y)}.`)},p=l===a&&await u("default",(0,dh.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",we(n,"agent"))&&c.add(
-    "agent")}return[...c]}var uh=require("node:net");function ph(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var hR=5e3,yR=2e3,gR=1024,SR=/^\n{1,64}$/,
-    Po=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,uh.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=yR,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
-    ()=>this.send(),hR).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
-    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>gR?e.destroy():e.write(`${this.lastSent}\
-
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>SR.test(n.toString("latin1"))||e.destroy()),this.listeners.
-    add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var Fh=require("node:fs"),Za=require("node:path");var Nh=require("node:fs/promises"),Ft=require("node:path");var vR=0x95ac9329ac4bc9b5n;var yn=new Int32Array(2048),gn=new Int32Array(8*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^vR:e>>1n;yn[t]=Number(e>>32n),gn[t]=
-    Number(e&0xffffffffn)}for(let t=256;t<8*256;t++){let[e,n]=[yn[t-256],gn[t-256]];yn[t]=e>>>8^yn[n&255],gn[t]=(n>>>8|e<<24)^gn[n&255]}function fh(t,e){return t[e]|
-    t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function mh(t,e,n){return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|
-    n>>>16&255]^t[n>>>24]}function Ka(t,e=Buffer.alloc(8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+8<=o.length;i+=8){let a=n^fh(o,i),
-    d=r^fh(o,i+4);n=mh(gn,a,d),r=mh(yn,a,d)}for(;i<o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^gn[a],r=r>>>8^yn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(
-    n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var R={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function MR(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({
+    host:c,port:l});if(!n)return o;let{value:i,fault:a}=lt(n.dir,ut(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return rs(t,new Gt({tls:n,runDir:r,local:s},
+    i),e)??o}var zh=require("node:fs"),ad=require("node:path");var Yh=require("node:fs/promises"),Bt=require("node:path");var xR=0x95ac9329ac4bc9b5n;var bn=new Int32Array(2048),En=new Int32Array(8*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^xR:e>>1n;bn[t]=Number(e>>32n),En[t]=
+    Number(e&0xffffffffn)}for(let t=256;t<8*256;t++){let[e,n]=[bn[t-256],En[t-256]];bn[t]=e>>>8^bn[n&255],En[t]=(n>>>8|e<<24)^En[n&255]}function xh(t,e){return t[e]|
+    t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Oh(t,e,n){return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|
+    n>>>16&255]^t[n>>>24]}function nd(t,e=Buffer.alloc(8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+8<=o.length;i+=8){let a=n^xh(o,i),
+    d=r^xh(o,i+4);n=Oh(En,a,d),r=Oh(bn,a,d)}for(;i<o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^En[a],r=r>>>8^bn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(
+    n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
-    stream4:26,stream5:27},hh=[R.stream5,R.stream4,R.stream3,R.stream2,R.stream],Y={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},To=9,Oe=8,Io=40,gt=class extends Error{};function Xa(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(Oe)]}var F=class extends Error{};var ko=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Oe+Io)),this.checksum=
-    Ka([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Io).toString("latin1")),n=e?this.last.subarray(
-    0,-Io):this.last;if(n.at(-Oe-1)!==Y.end&&!e)throw new F("the dump is truncated");wR(n.subarray(-Oe),Ka([n.subarray(0,-Oe)],this.checksum))}};function wR(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new F("the dump is damaged: its checksum does not match")}var bR=6,ER=255;function*yh(t){let e=bR;for(;e<t.length&&t[e]!==ER;){let{value:n,size:r}=RR(t,e);yield n,e+=r+AR(r)}}function RR(t,e){let n=t[e],r=(o,i)=>({value:t.
+    stream4:26,stream5:27},Ph=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],q={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Lo=9,Le=8,Do=40,vt=class extends Error{};function rd(){return[Buffer.from("REDIS0009"),Buffer.of(q.end),Buffer.alloc(Le)]}var F=class extends Error{};var Fo=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Le+Do)),this.checksum=
+    nd([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Do).toString("latin1")),n=e?this.last.subarray(
+    0,-Do):this.last;if(n.at(-Le-1)!==q.end&&!e)throw new F("the dump is truncated");OR(n.subarray(-Le),nd([n.subarray(0,-Le)],this.checksum))}};function OR(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new F("the dump is damaged: its checksum does not match")}var PR=6,TR=255;function*Th(t){let e=PR;for(;e<t.length&&t[e]!==TR;){let{value:n,size:r}=IR(t,e);yield n,e+=r+kR(r)}}function IR(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new F(`invalid listpack element pref\
-    ix ${n}`)}function AR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var gh=[R.valkeyHashWithTtls,R.hashWithTtls,R.hashListpackWithTtls];function*Sh(t,e,n){let r=e===R.valkeyHashWithTtls?0:yield*t.time();if(e===R.hashListpackWithTtls)
-    return MR(yield*t.string(),n);let s=yield*t.length();n.count?.(s);for(let o=s;o>0;o--){let i=e===R.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),
-    d=t.stringNow()??(yield*t.string());if(e===R.hashWithTtls)n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function MR(t,e){
-    let n=[...yh(t)];if(n.length%3!==0)throw new F("a hash has an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+
-    2])||void 0)}var lr=class extends Error{constructor(n,r){super(n);this.key=r}key},vh={fork:11,valkey:80},IF={redis:[{since:"8.8",rdbVersion:14,newestType:R.stream5,hasFieldTtls:!0},
-    {since:"8.6",rdbVersion:13,newestType:R.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:R.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:R.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:R.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:vh.valkey,newestType:R.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:vh.fork,newestType:R.stream3,hasFieldTtls:!1}]},kF={rdbVersion:9,newestType:R.stream,hasFieldTtls:!1};var xR=88;function wh(t,e){if(e<0||e>xR*t.length)throw new F("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){
+    ix ${n}`)}function kR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Ih=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];function*kh(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)
+    return _R(yield*t.string(),n);let s=yield*t.length();n.count?.(s);for(let o=s;o>0;o--){let i=e===A.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),
+    d=t.stringNow()??(yield*t.string());if(e===A.hashWithTtls)n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function _R(t,e){
+    let n=[...Th(t)];if(n.length%3!==0)throw new F("a hash has an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+
+    2])||void 0)}var vr=class extends Error{constructor(n,r){super(n);this.key=r}key},_h={fork:11,valkey:80},tj={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
+    {since:"8.6",rdbVersion:13,newestType:A.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:A.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
+    newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:_h.valkey,newestType:A.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:_h.fork,newestType:A.stream3,hasFieldTtls:!1}]},nj={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var NR=88;function Nh(t,e){if(e<0||e>NR*t.length)throw new F("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){
     let o=t[r++];if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new F("a compressed s\
-    tring has an invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new F("a compressed string has an invalid length");return n}var OR={[-1]:1,[-2]:2,[-3]:4},bh=-4,ur=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    tring has an invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new F("a compressed string has an invalid length");return n}var CR={[-1]:1,[-2]:2,[-3]:4},Ch=-4,wr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -1734,105 +1663,243 @@ data:
     this.at)}*time(){return Number((yield*this.take(8)).readBigInt64LE())}*length(){let e=this.byteNow()??(yield*this.byte());if(e<64)return e;if(e<128)return(e&63)<<
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new F(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
-    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==bh)return yield*this.skip(e>=0?e:Eh(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===bh){let r=yield*this.length(),s=yield*this.length();return wh(
-    yield*this.take(r),s)}let n=Eh(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Eh(t){let e=OR[t];if(e===void 0)throw new F(`unknown string encoding ${-1-t}`);return e}var HF=64*1024;function Rh(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,To))?.[1]);if(!(e>0))throw new F("the file is not an RDB file");return e}var Ah="vectorset";function PR(t){return JSON.stringify(t.toString("utf8",0,200))}function TR(t,e,n){return new lr(`${t.name} cannot hold the key ${PR(e)}: it ${n}\
-    . Delete or convert the key, or use the source's engine.`,e)}function Mh(t,e,n){if(!(t.modules.filter(s=>s===Ah==(e===Ah)).length>0))throw n?TR(t,n,`has the mod\
-    ule type ${e}`):new lr(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
-    he source.`)}var Oh=16,za=8,IR=new Set([R.string,R.hashZipmap,R.listZiplist,R.setIntset,R.sortedSetZiplist,R.hashZiplist,R.hashListpack,R.sortedSetListpack,R.setListpack]);function*Ph(t,e){
-    if(IR.has(e))return yield*t.skipString();if(hh.includes(e))return yield*_R(t,e,(n,r)=>r);switch(e){case R.list:case R.set:case R.listQuicklist:return yield*Qa(t,
-    yield*t.length());case R.hash:return yield*Qa(t,2*(yield*t.length()));case R.sortedSetAsText:return yield*St(t,function*(){yield*t.skipString();let n=yield*t.byte();
-    n<253&&(yield*t.skip(n))});case R.sortedSet:return yield*St(t,function*(){yield*t.skipString(),yield*t.skip(8)});case R.listQuicklist2:return yield*St(t,function*(){
-    yield*t.length(),yield*t.skipString()});default:throw new gt(`value type ${e}`)}}function*St(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Ve(t,e){
-    for(let n=e;n>0;n--)yield*t.length()}function*Qa(t,e){for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var kR="ABCDEFGHIJKLMNOPQRSTUVWXYZa\
-    bcdefghijklmnopqrstuvwxyz0123456789-_";function*_o(t){let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>kR[Number(e>>BigInt(48-6*r)&63n)]).join(
-    "")}function*No(t){for(let e=yield*t.length();e!==0;e=yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(
-    8);else if(e===5)yield*t.skipString();else throw new F(`invalid tag ${e} in a module's data`)}function*_R(t,e,n){yield*Qa(t,2*(yield*t.length())),yield*Ve(t,3),
-    e>=R.stream2&&(yield*n(R.stream2,Ve(t,5))),yield*St(t,()=>NR(t,e,n)),e>=R.stream4&&(yield*n(R.stream4,CR(t)))}function*NR(t,e,n){yield*t.skipString(),yield*Ve(t,
-    2),e>=R.stream2&&(yield*n(R.stream2,Ve(t,1))),yield*St(t,function*(){yield*t.skip(Oh+za),yield*t.length()}),yield*St(t,function*(){yield*t.skipString(),yield*t.
-    skip(za),e>=R.stream3&&(yield*n(R.stream3,t.skip(za))),yield*xh(t)}),e>=R.stream5&&(yield*n(R.stream5,xh(t)))}function*xh(t){let e=yield*t.length();return yield*t.
-    skip(Oh*e),e>0}function*CR(t){yield*Ve(t,2),yield*St(t,function*(){yield*t.skipString(),yield*St(t,function*(){yield*t.skipString(),yield*Ve(t,2)})}),yield*Ve(t,
-    2)}function*Th(t,e){let n=yield*t.byte();switch(n){case Y.database:return{database:yield*t.length()};case Y.expiresMs:return{expiresAt:yield*t.time()};case Y.expires:
-    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case Y.idle:return{idle:yield*t.length()};case Y.frequency:return{frequency:yield*t.byte()};case Y.function:
-    return{library:yield*t.string()};case Y.sizes:return yield*Ve(t,2),{};case Y.slotInfo:return yield*Ve(t,3),{};case Y.aux:return yield*t.skipString(),yield*t.skipString(),
-    {};case Y.moduleData:{let r=yield*_o(t);return e&&Mh(e,r),yield*No(t),{}}default:throw new gt(`opcode ${n}`)}}var Ja=class extends ur{*skipString(){yield*(yield*this.peek())===LR?this.string():super.skipString()}},LR=195;async function Ih(t,e){let n=new Ja,r={end:0,keys:0,
-    announcedKeys:0},s=r;function*o(){Rh(yield*n.take(To));let a=0;for(let d=yield*n.peek();d!==Y.end;d=yield*n.peek())d>=Y.lowest?a+=yield*DR(n,d):(yield*FR(n),s=r,
-    r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-n.position>1+Oe)throw new F("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(
-    Buffer.from(a)),i.next().done)break;return r}catch(a){if(!(a instanceof F||a instanceof gt))throw a;return s}}function*DR(t,e){if(e!==Y.sizes)return yield*Th(t),
-    0;yield*t.skip(1);let n=yield*t.length();return yield*t.length(),n}function*FR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===R.module?(yield*_o(
-    t),yield*No(t)):gh.includes(n)?yield*Sh(t,n,{field:()=>{}}):yield*Ph(t,n),t.position-e===3)throw new F("the dump is filled with zeros")}var kh=Buffer.from(`\r
-    *`);async function Ch(t,e,n){let{base:r,increments:s,position:o,fault:i}=await sr(t,"",e),a=await jR(r),d=await BR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
+    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Ch)return yield*this.skip(e>=0?e:Lh(e));let n=yield*this.length();yield*this.
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Ch){let r=yield*this.length(),s=yield*this.length();return Nh(
+    yield*this.take(r),s)}let n=Lh(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Lh(t){let e=CR[t];if(e===void 0)throw new F(`unknown string encoding ${-1-t}`);return e}var mj=64*1024;function Dh(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Lo))?.[1]);if(!(e>0))throw new F("the file is not an RDB file");return e}var Fh="vectorset";function LR(t){return JSON.stringify(t.toString("utf8",0,200))}function DR(t,e,n){return new vr(`${t.name} cannot hold the key ${LR(e)}: it ${n}\
+    . Delete or convert the key, or use the source's engine.`,e)}function jh(t,e,n){if(!(t.modules.filter(s=>s===Fh==(e===Fh)).length>0))throw n?DR(t,n,`has the mod\
+    ule type ${e}`):new vr(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
+    he source.`)}var Bh=16,sd=8,FR=new Set([A.string,A.hashZipmap,A.listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*Wh(t,e){
+    if(FR.has(e))return yield*t.skipString();if(Ph.includes(e))return yield*$R(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*od(t,
+    yield*t.length());case A.hash:return yield*od(t,2*(yield*t.length()));case A.sortedSetAsText:return yield*wt(t,function*(){yield*t.skipString();let n=yield*t.byte();
+    n<253&&(yield*t.skip(n))});case A.sortedSet:return yield*wt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case A.listQuicklist2:return yield*wt(t,function*(){
+    yield*t.length(),yield*t.skipString()});default:throw new vt(`value type ${e}`)}}function*wt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Qe(t,e){
+    for(let n=e;n>0;n--)yield*t.length()}function*od(t,e){for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var jR="ABCDEFGHIJKLMNOPQRSTUVWXYZa\
+    bcdefghijklmnopqrstuvwxyz0123456789-_";function*jo(t){let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>jR[Number(e>>BigInt(48-6*r)&63n)]).join(
+    "")}function*$o(t){for(let e=yield*t.length();e!==0;e=yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(
+    8);else if(e===5)yield*t.skipString();else throw new F(`invalid tag ${e} in a module's data`)}function*$R(t,e,n){yield*od(t,2*(yield*t.length())),yield*Qe(t,3),
+    e>=A.stream2&&(yield*n(A.stream2,Qe(t,5))),yield*wt(t,()=>BR(t,e,n)),e>=A.stream4&&(yield*n(A.stream4,WR(t)))}function*BR(t,e,n){yield*t.skipString(),yield*Qe(t,
+    2),e>=A.stream2&&(yield*n(A.stream2,Qe(t,1))),yield*wt(t,function*(){yield*t.skip(Bh+sd),yield*t.length()}),yield*wt(t,function*(){yield*t.skipString(),yield*t.
+    skip(sd),e>=A.stream3&&(yield*n(A.stream3,t.skip(sd))),yield*$h(t)}),e>=A.stream5&&(yield*n(A.stream5,$h(t)))}function*$h(t){let e=yield*t.length();return yield*t.
+    skip(Bh*e),e>0}function*WR(t){yield*Qe(t,2),yield*wt(t,function*(){yield*t.skipString(),yield*wt(t,function*(){yield*t.skipString(),yield*Qe(t,2)})}),yield*Qe(t,
+    2)}function*Uh(t,e){let n=yield*t.byte();switch(n){case q.database:return{database:yield*t.length()};case q.expiresMs:return{expiresAt:yield*t.time()};case q.expires:
+    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case q.idle:return{idle:yield*t.length()};case q.frequency:return{frequency:yield*t.byte()};case q.function:
+    return{library:yield*t.string()};case q.sizes:return yield*Qe(t,2),{};case q.slotInfo:return yield*Qe(t,3),{};case q.aux:return yield*t.skipString(),yield*t.skipString(),
+    {};case q.moduleData:{let r=yield*jo(t);return e&&jh(e,r),yield*$o(t),{}}default:throw new vt(`opcode ${n}`)}}var id=class extends wr{*skipString(){yield*(yield*this.peek())===UR?this.string():super.skipString()}},UR=195;async function Hh(t,e){let n=new id,r={end:0,keys:0,
+    announcedKeys:0},s=r;function*o(){Dh(yield*n.take(Lo));let a=0;for(let d=yield*n.peek();d!==q.end;d=yield*n.peek())d>=q.lowest?a+=yield*HR(n,d):(yield*VR(n),s=r,
+    r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-n.position>1+Le)throw new F("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(
+    Buffer.from(a)),i.next().done)break;return r}catch(a){if(!(a instanceof F||a instanceof vt))throw a;return s}}function*HR(t,e){if(e!==q.sizes)return yield*Uh(t),
+    0;yield*t.skip(1);let n=yield*t.length();return yield*t.length(),n}function*VR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*jo(
+    t),yield*$o(t)):Ih.includes(n)?yield*kh(t,n,{field:()=>{}}):yield*Wh(t,n),t.position-e===3)throw new F("the dump is filled with zeros")}var Vh=Buffer.from(`\r
+    *`);async function qh(t,e,n){let{base:r,increments:s,position:o,fault:i}=await jt(t,"",e),a=await GR(r),d=await qR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
     .`],...a.report,...d.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not show how up to date they\
-     are."],l=Wr({base:or,increments:[ir]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await ee((0,Ft.join)(u,or),_h(a)),await ee((0,Ft.join)(
-    u,ir),_h(d)),await ee((0,Ft.join)(u,ct),l)}}}async function*_h({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:je(e.path,e)}async function jR(t){if(t===
-    void 0)return{pieces:Xa(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Ft.basename)(t),{size:n}=await(0,Nh.stat)(t);
-    if(await $R(t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=je(t,{start:0,end:await Ur(t)}),{end:s,keys:o,announcedKeys:i}=await Ih(
-    r,n);if(o===0)return{pieces:Xa(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(Y.end),Buffer.alloc(Oe)]),d=s+a.length===n?`all ${o} keys a\
+     are."],l=is({base:er,increments:[tr]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Bt.join)(u,er),Gh(a)),await Q((0,Bt.join)(u,
+    tr),Gh(d)),await Q((0,Bt.join)(u,Ze),l)}}}async function*Gh({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:Ye(e.path,e)}async function GR(t){if(t===void 0)
+    return{pieces:rd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Bt.basename)(t),{size:n}=await(0,Yh.stat)(t);if(await YR(
+    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=Ye(t,{start:0,end:await as(t)}),{end:s,keys:o,announcedKeys:i}=await Hh(
+    r,n);if(o===0)return{pieces:rd(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(q.end),Buffer.alloc(Le)]),d=s+a.length===n?`all ${o} keys a\
     re readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases afte\
-    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function $R(t,e){let n=new ko(Buffer.alloc(Oe));for await(let r of je(t,{start:0,
-    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof F)return!1;throw r}}async function BR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
-    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Ft.join)(t,a),y=n?c.slice(0,1):await WR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
-    start>0&&c.includes(w);r.push(...P?[cl]:[],{path:m,...w})}let S=Math.max(d,f+p),A=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
-    w.end&&w.end-w.start!==zr.length);for(let w of A)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
-    hecksum does not match, so at least one write is wrong.`):A.length===0&&s.push(`${a}: intact.`),o||=n&&A.length>0}return{pieces:r,report:s}}async function WR(t,{
-    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await UR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function UR(t,e){
-    let n=new Zt(void 0);for(let r=e.start;r<e.end;){let s=await Jt(t,{start:r,end:e.end},kh);if(s===void 0)break;let o=s+kh.length-1,{end:i,lastCommand:a,invalidAt:d=e.
-    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var Lh=["--apply","--stop-at-damage"];async function jh(t,e,n){let r=e.find(m=>!Lh.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}'. Use\
-     ${Lh.join(" or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new ht(s,i,a),c=mt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await rr(s):d.
-    damagedSource();if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await Ch(u,c,e.includes("--stop-at-damage"));l.repair===
+    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function YR(t,e){let n=new Fo(Buffer.alloc(Le));for await(let r of Ye(t,{start:0,
+    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof F)return!1;throw r}}async function qR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
+    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Bt.join)(t,a),g=n?c.slice(0,1):await KR(m,i),v=o?[]:g.filter(w=>w.start<w.end);for(let w of v){let P=w.
+    start>0&&c.includes(w);r.push(...P?[Xl]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
+    w.end&&w.end-w.start!==fs.length);for(let w of E)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
+    hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function KR(t,{
+    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await XR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function XR(t,e){
+    let n=new rn(void 0);for(let r=e.start;r<e.end;){let s=await nn(t,{start:r,end:e.end},Vh);if(s===void 0)break;let o=s+Vh.length-1,{end:i,lastCommand:a,invalidAt:d=e.
+    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var Kh=["--apply","--stop-at-damage"];async function Qh(t,e,n){let r=e.find(m=>!Kh.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}'. Use\
+     ${Kh.join(" or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new yt(s,i,a),c=ht(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await Zn(s):d.
+    damagedSource();if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await qh(u,c,e.includes("--stop-at-damage"));l.repair===
     "shortened"&&l.fault===void 0&&n("MISSING: the last writes, which were lost with the end of a file.");for(let m of p.report)n(m);if(!e.includes("--apply"))return n(
-    "Nothing was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await Dh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await Dh(
-    t)),U((0,Za.join)(o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function Dh(t){let{
-    memory:e}=JSON.parse(await He(t)),{report:n}=e?.member??{};if(!((0,Fh.existsSync)((0,Za.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.
+    "Nothing was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await Xh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await Xh(
+    t)),U((0,ad.join)(o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function Xh(t){let{
+    memory:e}=JSON.parse(await ze(t)),{report:n}=e?.member??{};if(!((0,zh.existsSync)((0,ad.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.
     choice||!n.ballot.isWritable)throw new Error("Nothing was done, because this server is not waiting for a master. If the topology has a master, the server syncs \
-    from it. Otherwise, delete this pod, and run the command again.");return n.position}var $h=500;async function Bh(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:ed(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function ed(t,e,n,r){
-    if(e===void 0)return ie.none();for(;;){let s=ue(e),o=ie.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?eu:`password: ${s.fault}`,s.missing?"wait\
-    ing":"error"),await new Promise(i=>setTimeout(i,$h))}}async function Wh(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=at(n.dir,
-    dt(t,n));if(o)return t.exporter!==void 0&&Ke(t)&&!pc(o,s)&&fe(g("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the \
-    server`)),new Kt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,$h))}}var pr=require("node:net");var HR={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},VR=22,GR=3e5,YR=4,qR=511,Co=class{constructor(e){this.props=e;this.limits=
-    {...HR,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/YR)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    from it. Otherwise, delete this pod, and run the command again.");return n.position}var Zh=require("node:crypto"),ey=require("node:path"),ty=require("node:timers/promises");async function ny(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Zh.randomUUID)(),
+    o=(0,ey.join)(t.runDir,bo);if(!Eo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,ty.setTimeout)(250);let d=(await ze(t).then($r,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    now()-i>5e3&&M(o)?.includes(s))return X(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
+    esult within ${4e4/1e3} s. It may have been restarted.`)}var Bo=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
+    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var ry=require("node:net");var cd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function sy(t,e){let n=new ld(t),r=e(n);if(n.problems.
+    length>0)throw new cd(n.problems);return r}var ld=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
+    let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
+    return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
+    void 0:n}hosts(e){let n=s=>dd(s).length>0&&dd(s).every(QR),r=dd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>ah(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function dd(t){return t.split(" ").filter(e=>e!=="")}function QR(t){return(0,ry.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function oy(t){return sy(t,JR)}function JR(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||o<u.length||t.problems.push(`${l} must name a host for ordinal ${o}, got ${u.length} host(s\
+    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...zd(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
+    text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
+    port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has(
+    "GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
+    sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
+    00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
+    optional("STANDBY")==="no",mayRestore:t.has("RESTORE")&&t.oneOf("RESTORE",["yes","no"])==="yes",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="\
+    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:ZR(t),exporter:eA(t),tls:tA(t),users:rA(t),usersDir:t.has(
+    "USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.
+    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function ZR(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
+    void 0?"none":{file:e}}function eA(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function tA(t){
+    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:nA(t)}}function nA(t){
+    if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","pre\
+    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function rA(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
+    optional("DRILL_USER")}}var my=require("node:timers/promises");var Uo=5e3,ud=["redis","sentinel","master","replica"];function iy(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return sA(t,e);
+    if(t==="sentinel")return Ut(aA(e,r));let o=Ut(iA(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
+    dA(e,n,r):cA(e,r)}function sA(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&oA(e))return;if(t!=="redis")return Wt("the topology is receiving da\
+    ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Ut(`the server does not reply (${s})`)}function oA(t){let{contact:e,info:n}=t.servers.get(
+    t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(cu(n)||nt(t))}function iA({plan:t,servers:e},n){if(!t.
+    hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.contact??"unknown"}\
+    )`;let{info:s,infoAt:o}=r;if(n-o>Uo)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk o\
+    r from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}
+    function aA({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`th\
+    e Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>Uo?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the\
+     Sentinel reports no master":void 0}function dA(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return Wt("the server is a replica");if(e.durable.
+    fenced)return Wt("the master is isolated, and its writes are paused");if(fr(e.switchover))return Wt("a switchover is in progress");if(e.member.isDeposed)return Wt(
+    "another master is being elected");let s=C(t,n-Uo),o=D(r.sentinels.length);if(s.answered<o)return Ut(`${s.answered} of ${r.sentinels.length} Sentinels reply, an\
+    d ${o} are required`);if(s.master===void 0)return Ut("the Sentinels report two masters");if(s.master!==r.me)return Wt(`the Sentinels report ${s.master} as maste\
+    r`);if(!(s.votes>=o))return Ut(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function cA(t,e){let{plan:n}=t,r=t.servers.get(
+    n.me)?.info;if(r?.role!=="replica")return Wt("the server is the master");let s=C(t,e-Uo).master;return s===r.master?void 0:Ut(`the replica replicates from ${r.master}\
+    , but the Sentinels report ${s} as master`)}function Wt(t){return{reason:t,certain:!0}}function Ut(t){return t===void 0?void 0:{reason:t,certain:!1}}function I(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function be(t,e,n){return{...I(t,e,n),type:"counter"}}function pd(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${lA(a)} ${d}`)]).join(`
+    `)}
+    `}function bt(t){return t?1:0}function lA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${uA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function uA(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var ay=5e3,pA=1e4;function dy(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=C(e,i-ay);return pd("redis_sentinel_agent_",[ly(),
+    mA(o),...o.workload?hA(o.workload):[],...e.plan.hasServer?yA(t):[],...fA(e.incarnation?.record),I("sentinels_reachable","Number of Sentinels that have reported \
+    a master in the last five seconds.",d.answered),I("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===
+    void 0?0:d.votes),I("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...uy(SA(t)),I("last_switchover_seconds","Ho\
+    w long writes were paused in the last switchover.",Ho(n.switchover.lastMs)),be("failovers_total","Number of failovers that this agent performed, or announced to\
+     the Sentinels.",r.failovers),I("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?
+    [[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),I("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",
+    Ho(n.failover.lastCrashMs)),be("stalls_total","Number of times that the agent process was stalled.",s.stalls),be("stalled_seconds_total","Total time that the ag\
+    ent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),I("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
+    1e3),be("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),I("certificate_expire\
+    s_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),I("resident_memory_bytes","Resident memory of the agent.",
+    process.memoryUsage.rss())])}function cy(t,e){return pd("redis_sentinel_agent_",[ly(),...uy([...t].map(py(e)))])}function ly(){return I("build_info","Always 1. \
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function fA(t){return[I("phase","1 for the topology's current phase (such as ac\
+    tive), otherwise 0. Read from this pod's volume.",vs.map(e=>[{phase:e},bt(t?.phase===e)])),I("load_failed","Whether importing the topology's data has failed.",bt(
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function mA(t){let e=new Map(Bs(t).map(({type:n,reason:r})=>[n,r]));return I("condition","Whether the condit\
+    ion in the type label is true for this pod. If so, the reason label names the cause.",da.map(([n])=>[{type:n,reason:e.get(n)??""},bt(e.has(n))]))}function hA({usedMemory:t,
+    maxmemory:e,clients:n,counters:r}){return[I("server_memory_used_bytes","Memory that counts towards maxmemory.",t),I("server_maxmemory_bytes","The maxmemory sett\
+    ing of the server.",e),I("server_clients","Number of connections that count towards maxclients.",n),be("server_commands_total","Number of commands that the serv\
+    er has executed.",r.commands),be("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),be("server_cpu_seconds_total","CPU time of th\
+    e server's main thread.",r.cpuSeconds),be("server_errors_total","Number of error replies.",r.errors),be("server_evicted_keys_total","Number of keys evicted beca\
+    use of maxmemory.",r.evictedKeys),be("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
+    exceeded.",$s.map(s=>[{limit:s},r[s]]))]}function yA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,memoryLimit:i}=n,a=O(_(t),r-ay);return[I(
+    "server_up","Whether the server of this pod replies.",bt(a!==void 0)),I("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
+    master"},bt(a?.role==="master")],[{role:"replica"},bt(a?.role==="replica")]]),I("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
+    erved the server of this pod as master.",Ho(e.masterSince)),I("server_link_up","Whether the replica is connected to its master.",bt(a?.role==="replica"&&a.linkUp)),
+    I("server_offset_bytes","The replication offset of the server.",a?.offset),...gA(t,a),be("server_unresponsive_total","Number of times that the server was unresp\
+    onsive for at least half a second.",e.silences),I("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",e.longestSilenceMs/
+    1e3),I("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",Ho(o)),I("server_memory_limit_byte\
+    s","Memory limit of the server container.",i?.limit),I("volume_size_bytes","Size of the data volume.",s?.size),I("volume_available_bytes","Free space on the dat\
+    a volume.",s?.available)]}function fd({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=(t.maxLag||pA)).length}function gA(t,e){if(e?.role!=="m\
+    aster")return[];let{offset:n,replicas:r}=e,s=o=>r.map(i=>[{ordinal:String(t.plan.servers.indexOf(i.address))},o(i)]);return[I("replicas_in_sync","Number of conn\
+    ected replicas whose lag is within the limit.",fd(t,e)),I("replica_lag_seconds","Time since the last acknowledgement from each replica.",s(({lagMs:o})=>o/1e3)),
+    I("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(0,n-o.offset)))]}function uy(t){return[I("waiti\
+    ng","1 for each component of this pod that is waiting, with the reason as a label.",t.map(([e])=>[e,1])),I("waiting_seconds","How long a component of this pod h\
+    as been waiting. A change of reason does not reset it.",t)]}function SA({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),
+    r.map(py(n))}function py(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Ho(t){return t===void 0?void 0:t/1e3}var vA=3e4,wA={reason:"the pod does not accept clients yet",certain:!1};function hy(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
+    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>vA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
+    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=iy(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
+    return l??(u?.isOpen===!1?wA:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},refresh:d=>Promise.
+    race([Promise.all([r?.refresh(),i()?.workload?.refresh()]),(0,my.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return cy(e.reasons,t.realNow());let{
+    observed:c,memory:l,decision:u,counters:p}=d,f=fy(d,r);return dy({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){
+    let d=i();if(!d)return{version:jr,waiting:e.all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},g=d.passwordRotations.map(S=>S.status.text).
+    join("; ")||"no password",v=fy(d,r);return{version:jr,conditions:Bs(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,
+    waiting:e.all(m),fenced:l.durable.fenced,isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:mr(l),why:{...p,password:g,staleVotes:d.
+    staleVotes?.why},transition:o,...s.length>0&&{listeners:Object.fromEntries(s.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.
+    passwordStates,settingChanges:v.settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}
+    var bA={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function fy(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(
+    n),a=s?.refusal??(n.isGatewayDown?bA:void 0),{minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:fd(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.
+    durable.fenced,workload:i&&s?.history.status(o.now()),volume:e?.last,certificate:t.renewal?.status,clockAheadMs:t.clockSkew?.aheadMs,memoryLimit:t.memoryLimit?.
+    status,settingChanges:t.settingsGuard.status,changedUsers:i&&s?.changedUsers}}function yy(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"failing";case"NOLB":return"stoppi\
+    ng";case"DOWN":return"down";default:return}}function gy(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var Vo=class{waiting=new Set;get size(){
+    return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}recheck(){
+    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var Go=require("node:crypto");function md(t,e){return(0,Go.createHmac)("sha256",e).update(t).digest("hex")}function Sy(t,e,n){return md(`switchover ${t} ${e}`,n)}
+    function Yo(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Go.timingSafeEqual)(n,r)}var EA=2e3;async function vy({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return RA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
+    r.hold(d,a,EA))}),Rs(s.status)}async function RA(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>zn)return{status:413,body:`The request body mu\
+    st not exceed ${zn} bytes.`};try{let{text:r,value:s}=await an(t);if(!AA(r,String(t.headers[Ss]),n))return{status:401,body:"The signature is invalid. Sign the re\
+    quest body with the topology's password."};let o=xu(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Rs(i),status:409}:{...Rs(i),status:i.
+    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function AA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
+    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,Oe(i,"replication")])).some(i=>Yo(e,md(t,i)))}async function wy(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await an(t);return MA(n,String(t.headers[Ss]),e)?Eo(e.settings.
+    runDir,Ga(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The s\
+    ignature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accept\
+    ed: ${n.message}.`}}}function MA(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
+    [];return[je(o),je(i),...d].some(l=>Yo(e,Sy(n.topology,t,l)))}var PA=200,TA=Xa+100;function by({port:t,bind:e,endpoints:n,longPolls:r}){let s=d=>{vy(d,n.incarnation(),r).then(c=>Dt(d.response,c))},o=({request:d,response:c})=>{
+    wy(d,n.switchover()).then(l=>Dt(c,l))},i=()=>({status:200,body:Mc(n.status()),contentType:"application/json"}),a=({response:d},c,l)=>{n.refresh(c).then(()=>Dt(d,
+    l()))};return Eu({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[on]:s,[Om]:o},get:{[on]:s,"/livez":()=>Es(n.livez()),"/startedz":()=>Es(n.startedz()),
+    "/readyz":d=>IA(d,n,r),"/metrics":d=>a(d,PA,()=>Ru(n.metrics())),"/status":d=>d.query.has("refresh")?a(d,TA,i):i()}})}function IA({query:t,request:e,response:n},r,s){
+    let o=ud.find(u=>u===t.get("of"));if(!o)return{status:400,body:`'of' must be one of ${ud.join(", ")}, got '${t.get("of")??""}'`};let i=()=>Es(r.readyz(o)?.reason),
+    a=yy(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(o),p=gy(a,u&&{...u,certain:u.certain||
+    d});return p!==void 0&&Dt(n,{status:p,body:u?.reason??"ok"}),p!==void 0};if(c())return;let l=s.hold(c,()=>Dt(n,i()),d?4e3:250);e.socket.once("close",l)}var Ht=require("node:fs/promises"),hd=require("node:path"),kA=/^replaced-|\.(damaged|incomplete|torn)$/,qo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){
+    return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Ht.statfs)(this.folder).catch(()=>{}),n=await _A((0,hd.join)(this.folder,"re\
+    dis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};async function _A(t){let e=(await(0,Ht.readdir)(t).catch(()=>[])).
+    filter(n=>kA.test(n)).sort();return{names:e,bytes:await Ey(t,e)}}async function Ey(t,e){let n=0;for(let r of e){let s=(0,hd.join)(t,r),o=await(0,Ht.lstat)(s).catch(
+    ()=>{});n+=o?.isDirectory()?await Ey(s,await(0,Ht.readdir)(s).catch(()=>[])):o?.size??0}return n}function Ry(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Qd(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Rl(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Ay=require("node:crypto"),My=require("node:path");async function xy(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
+    ""?[]:We(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,My.join)(o,u))].map(u=>{let{value:p,fault:f}=pe(u);if(p===void 0)throw new Error(`A new pod co\
+    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>ie.load(s,{},u)),l=new wn(s,o,i);return{acceptedFor:await NA(t,i,e),isCurrent:d.
+    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function NA(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    redisPort:i,sentinelPort:a}=t,d=Sr(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let g=await Be({host:r,port:l,tls:d},["AUTH",f,m],2500,
+    me);if(g.kind==="reply")return!0;if(g.kind==="denied"&&g.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${xe(
+    g)}.`)},p=l===a&&await u("default",(0,Ay.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",Oe(n,"agent"))&&c.add(
+    "agent")}return[...c]}var Oy=require("node:net");function Py(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var CA=5e3,LA=2e3,DA=1024,FA=/^\n{1,64}$/,
+    Ko=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,Oy.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=LA,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
+    ()=>this.send(),CA).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
+    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>DA?e.destroy():e.write(`${this.lastSent}\
+
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>FA.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
+    `)}};var br=require("node:net");var jA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},$A=22,BA=3e5,WA=4,UA=511,Xo=class{constructor(e){this.props=e;this.limits=
+    {...jA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/WA)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,pr.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:GR},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,br.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:BA},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",a=>{this.logError(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith(
-    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:qR,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(g("error",{},`${this.
+    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:UA,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(y("error",{},`${this.
     props.of} listener: ${e}`)),this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.
-    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new td(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
+    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new yd(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
     closeIfStalled(),addBuffered:s=>{this.bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
-    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=KR(this.props.inside).finally(()=>{this.probing=void 0}),
-    this.probing}};function KR({host:t,plain:e}){return new Promise(n=>{let r=(0,pr.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
-    !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var td=class{constructor(e,n,r,s){this.outer=e;this.inside=
+    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=HA(this.props.inside).finally(()=>{this.probing=void 0}),
+    this.probing}};function HA({host:t,plain:e}){return new Promise(n=>{let r=(0,br.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
+    !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var yd=class{constructor(e,n,r,s){this.outer=e;this.inside=
     n;this.limits=r;this.events=s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
     "end",()=>{this.inner||this.destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
     this.isDestroyed||(this.isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.
-    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===VR?s:r,a=(0,pr.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
+    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===$A?s:r,a=(0,br.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
     this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on(
     "data",d=>this.forward(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
     pause();let s=e.writableLength;if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
     (this.bufferedBytes-=s,this.events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;
     (e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once(
-    "close",()=>clearTimeout(r)),e.destroySoon()})}};var XR="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
-    | test-password | diagnose SCAN_MS]";async function zR(t){let e=xm(process.env);if(t.length===0)return QR(e);if(t[0]==="connect"){let n=await Tm(e,t.slice(1));process.
-    stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Lo(()=>am(e,t.slice(1)));if(t[0]==="salvage")return jh(e,t.slice(1),console.log);if(t[0]==="cli-logi\
-    n")return Lo(async()=>wm(e,t.slice(1)));if(t[0]==="test-password")return Lo(()=>lh(e,(0,Uh.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Lo(()=>Bm(e,Number(
-    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${XR}, got '${t.join(" ")}'`);t[0]==="promot\
-    e"?fe(await ih(e,t[1])):process.stdout.write(await He(e))}async function Lo(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
-    exitCode=1}}async function QR(t){Vl(t,fe);let e=new yo,n=new Oo(()=>e.realNow()),r=new Ro,s,o={hasNames:!1},i=[],a=t.hasServer&&t.persistent?new xo(t.dataDir):void 0,
-    d=zm(e,n,{start:o,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>s);await nh({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r});let c=new Po(
-    ()=>ph(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>yd({settings:t,waiting:Ge=>n.set("agent",Ge)}),u=t.tls&&await l();u&&gd(t,u),o.hasNames=
-    !0;let p=await ed(t,t.passwordFile,"passwords",n),f=await Bh(t,p,n),m=await Wh(t,n),y=u??await l();n.clear("agent");let v=_r(t,y),S=sh(t,v),A=Rf(t,y,v,wr(t.runDir)),
-    w=Lr(t,m,y),{usersDir:P,passwordsDir:G}=t,$=P===void 0?void 0:new hn(G,P,it(t)),E=new Er(t,p,$);await mf(t.dataDir,fe),s=new po({settings:t,plan:S,passwords:p,sentinelPasswords:f,
-    tlsStore:m,endpointOf:w,memberNames:A,accounts:E,userPasswords:$,clock:e,log:fe,changed:()=>s?.changed()},n,()=>{r.recheck(),c.update()}),fe(g("agent-started",{
-    address:S.me,ordinal:S.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await s.start(),i.push(...JR(t,s));for(let Ge of i)Ge.start();
-    let me=await Rd({settings:t},y);fe(g("addresses-changed",{names:Object.keys(me).join(","),to:Object.values(me).join(",")})),process.exit(0)}function JR(t,e){let{
-    bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:fe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Cr(t,l);return p?
-    [new Co({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Hh(t){let{message:e,stack:n=""}=t instanceof
-    Error?t:new Error(String(t)),[,r=""]=n.split(`
-    `);fe(g("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",Hh);process.
-    on("unhandledRejection",Hh);zR(process.argv.slice(2)).catch(t=>{fe(g("error",{},t.message)),process.exit(1)});
+    "close",()=>clearTimeout(r)),e.destroySoon()})}};var VA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
+    | test-password | diagnose SCAN_MS]",Rn;async function GA(t){let e=oy(process.env);if(t.length===0)return YA(e);if(t[0]==="connect"){let n=await lh(e,t.slice(1));
+    process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return zo(()=>ny(e,t.slice(1)));if(t[0]==="salvage")return Qh(e,t.slice(1),console.log);if(t[0]==="cli-logi\
+    n")return zo(async()=>oh(e,t.slice(1)));if(t[0]==="test-password")return zo(()=>xy(e,(0,Ty.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return zo(()=>bh(e,Number(
+    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${VA}, got '${t.join(" ")}'`);t[0]==="promot\
+    e"?fe(await Mh(e,t[1])):process.stdout.write(await ze(e))}async function zo(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
+    exitCode=1}}async function YA(t){Bp(t,fe);let e=new Bo,n=new xr(()=>e.realNow()),r=new Vo,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new qo(t.dataDir):void 0,
+    a=hy(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>Rn);await by({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Ko(
+    ()=>Py(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>oc({settings:t,waiting:Ee=>n.set("agent",Ee)}),l=t.tls&&await c();l&&ic(t,l),s.hasNames=
+    !0;let u=await oi(t,t.passwordFile,"passwords",n),p=await Yd(t,u,n),f=await qd(t,n),m=l??await c();await Rr(()=>wd(t.dataDir),{delayMs:1e3,onError:({message:Ee})=>n.
+    set("agent",Ee,"error")}),n.clear("agent");let v=Ir(t,m),S=Ry(t,v),E=Lu(t,m,v,Lr(t.runDir)),w=rs(t,f,m),{usersDir:P,passwordsDir:G}=t,$=P===void 0?void 0:new wn(
+    G,P,We(t)),R=new Wr(t,u,$);await _u(t.dataDir,fe),Rn=new Po({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
+    userPasswords:$,clock:e,log:fe,changed:()=>Rn?.changed()},n,()=>{r.recheck(),d.update()}),fe(y("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
+    "server":""}${t.hasSentinel?" sentinel":""}`})),await Rn.start(),o.push(...qA(t,Rn));for(let Ee of o)Ee.start();let ge=await uc({settings:t},m);fe(y("addresses-\
+    changed",{names:Object.keys(ge).join(","),to:Object.values(ge).join(",")})),process.exit(0)}function qA(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
+    downAfter:a}=t,d={bind:n,staleMs:a,log:fe,stalled:()=>e.stalled()},c=(l,u)=>{let p=ns(t,l);return p?[new Xo({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
+    l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Iy(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
+    `
+    `);fe(y("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Rn?.stop(),process.exit(0)});process.on("u\
+    ncaughtException",Iy);process.on("unhandledRejection",Iy);GA(process.argv.slice(2)).catch(t=>{fe(y("error",{},t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1
@@ -1850,18 +1917,18 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-9b967368
+  name: observed-verify-25b648c4
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program db6a0b40, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 3d5340ef, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
-    "use strict";var wl=Object.create;var cs=Object.defineProperty;var El=Object.getOwnPropertyDescriptor;var Pl=Object.getOwnPropertyNames;var xl=Object.getPrototypeOf,Rl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var vl=(r,e,t,n)=>{if(e&&typeof e=="object"||typeof e=="function")for(let s of Pl(e))!Rl.call(r,s)&&s!==t&&cs(r,s,{get:()=>e[s],enumerable:!(n=El(e,s))||n.enumerable});
-    return r};var Tl=(r,e,t)=>(t=r!=null?wl(xl(r)):{},vl(e||!r||!r.__esModule?cs(t,"default",{value:r,enumerable:!0}):t,r));var Is=g((zf,ql)=>{ql.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    "use strict";var El=Object.create;var cs=Object.defineProperty;var Rl=Object.getOwnPropertyDescriptor;var xl=Object.getOwnPropertyNames;var Pl=Object.getPrototypeOf,vl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var Tl=(r,e,t,n)=>{if(e&&typeof e=="object"||typeof e=="function")for(let s of xl(e))!vl.call(r,s)&&s!==t&&cs(r,s,{get:()=>e[s],enumerable:!(n=Rl(e,s))||n.enumerable});
+    return r};var Cl=(r,e,t)=>(t=r!=null?El(Pl(r)):{},Tl(e||!r||!r.__esModule?cs(t,"default",{value:r,enumerable:!0}):t,r));var Is=g((Kf,jl)=>{jl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2090,10 +2157,10 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var Te=g(H=>{"use strict";var jl=H&&H.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(H,"__esModule",{value:!0});H.getKeyIndexes=
-    H.hasFlag=H.exists=H.list=void 0;var Ul=jl(Is()),ht=Ul.default;H.list=Object.keys(ht);var ir={};H.list.forEach(r=>{ir[r]=ht[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function Fl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!ht[r]}H.exists=Fl;function Hl(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!ir[r])throw new Error("Unknown command "+r);return!!ir[r][e]}H.hasFlag=Hl;function Vl(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    keyStop:1,step:1}}});var Te=g(H=>{"use strict";var Ul=H&&H.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(H,"__esModule",{value:!0});H.getKeyIndexes=
+    H.hasFlag=H.exists=H.list=void 0;var Fl=Ul(Is()),ht=Fl.default;H.list=Object.keys(ht);var ir={};H.list.forEach(r=>{ir[r]=ht[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function Hl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!ht[r]}H.exists=Hl;function Wl(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!ir[r])throw new Error("Unknown command "+r);return!!ir[r][e]}H.hasFlag=Wl;function Vl(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
     let n=ht[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let u=0;u<e.length&&s.subcommands;u++){
     let f=s.subcommands[String(e[u]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let y=[],h=Number(u[f]);for(let S=0;S<h;S++)y.push(
     S+f+1);return y},l=(u,f,y)=>{for(let h=f;h<u.length-1;h+=1)if(String(u[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
@@ -2107,10 +2174,10 @@ data:
     xread"?0:3;u<e.length-1;u++)if(String(e[u]).toUpperCase()==="STREAMS"){for(let f=u+1;f<=u+(e.length-1-u)/2;f++)i.push(f);break}break;default:if(s.step>0){let u=s.
     keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=u;y<f;y+=s.step)i.push(y)}break}return i}H.getKeyIndexes=Vl;function Ds(r){typeof r!="string"&&
     (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ls=g(le=>{"use strict";Object.defineProperty(le,"__esModule",{value:!0});le.tryCatch=le.errorObj=void 0;le.errorObj={e:{}};var or;function Gl(r,e){try{let t=or;
-    return or=null,t.apply(this,arguments)}catch(t){return le.errorObj.e=t,le.errorObj}}function Yl(r){return or=r,Gl}le.tryCatch=Yl});var we=g(ar=>{"use strict";Object.defineProperty(ar,"__esModule",{value:!0});var Ce=Ls();function Ns(r){setTimeout(function(){throw r},0)}function Wl(r,e,t){return typeof e==
+    return or=null,t.apply(this,arguments)}catch(t){return le.errorObj.e=t,le.errorObj}}function Yl(r){return or=r,Gl}le.tryCatch=Yl});var we=g(ar=>{"use strict";Object.defineProperty(ar,"__esModule",{value:!0});var Ce=Ls();function Ns(r){setTimeout(function(){throw r},0)}function zl(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Ce.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Ce.tryCatch(e)(null):Ce.
     tryCatch(e)(null,n),s===Ce.errorObj&&Ns(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Ce.tryCatch(e)(n);s===Ce.errorObj&&Ns(s.e)}),
-    r}ar.default=Wl});var lr=g(Bs=>{Bs.default=class{}});var mt=g((ep,cr)=>{var $s=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    r}ar.default=zl});var lr=g(Bs=>{Bs.default=class{}});var mt=g((tp,cr)=>{var $s=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -2119,69 +2186,69 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],zl=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],Kl=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
     18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},qs=cr.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?zl(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=$s[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=$s[(t^i>>8)&255]^i<<8}return i&16383};cr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=qs(e[0]);t<n;)if(qs(e[t++])!==s)return-1;return s}});var Us=g(gt=>{"use strict";Object.defineProperty(gt,"__esModule",{value:!0});gt.defaults=void 0;var Kl=/^(?:0|[1-9]\d*)$/;function Ql(r){return r==null}function js(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Xl(r){return Number.isSafeInteger(r)&&r>=0}function Jl(r){return r!=null&&typeof r!="function"&&Xl(r.length)}
-    function Zl(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function ec(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Kl.test(r)}}function tc(r,e,t){return Zl(t)&&(typeof e=="number"&&Jl(t)&&ec(e)&&e<t.length||typeof e==
-    "string"&&e in t)?js(t[e],r):!1}function rc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&tc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(Ql(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&js(l,t[a]))&&(r[a]=o[a])}}return r}gt.defaults=rc});var Fs=g(St=>{"use strict";Object.defineProperty(St,"__esModule",{value:!0});St.isArguments=void 0;function nc(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function sc(r){return r!==null&&typeof r=="object"&&nc(r)==="[object Arguments]"}St.isArguments=sc});var kt=g(Q=>{"use strict";var ic=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?Kl(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=$s[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=$s[(t^i>>8)&255]^i<<8}return i&16383};cr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=qs(e[0]);t<n;)if(qs(e[t++])!==s)return-1;return s}});var Us=g(gt=>{"use strict";Object.defineProperty(gt,"__esModule",{value:!0});gt.defaults=void 0;var Ql=/^(?:0|[1-9]\d*)$/;function Xl(r){return r==null}function js(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Jl(r){return Number.isSafeInteger(r)&&r>=0}function Zl(r){return r!=null&&typeof r!="function"&&Jl(r.length)}
+    function ec(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function tc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Ql.test(r)}}function rc(r,e,t){return ec(t)&&(typeof e=="number"&&Zl(t)&&tc(e)&&e<t.length||typeof e==
+    "string"&&e in t)?js(t[e],r):!1}function nc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&rc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(Xl(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&js(l,t[a]))&&(r[a]=o[a])}}return r}gt.defaults=nc});var Fs=g(St=>{"use strict";Object.defineProperty(St,"__esModule",{value:!0});St.isArguments=void 0;function sc(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function ic(r){return r!==null&&typeof r=="object"&&sc(r)==="[object Arguments]"}St.isArguments=ic});var bt=g(Q=>{"use strict";var oc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),Hs=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&ic(e,r,t)};Object.defineProperty(Q,"_\
-    _esModule",{value:!0});Q.noop=void 0;function oc(){}Q.noop=oc;Hs(Us(),Q);Hs(Fs(),Q)});var Gs=g(Vs=>{Vs.default=()=>()=>{}});var zs=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var ac=Gs(),dr=200;
-    ee.MAX_ARGUMENT_LENGTH=dr;var lc="ioredis";function Ys(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
-    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=Ys;function Ws(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=Ws;function cc(r){let e=(0,ac.default)(`${lc}:${r}`);function t(...n){
-    if(e.enabled){for(let s=1;s<n.length;s++){let i=Ys(n[s]);typeof i=="string"&&i.length>dr&&(n[s]=Ws(i,dr))}return e.apply(null,n)}}return Object.defineProperties(
+    r[n]=e[t]})),Hs=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&oc(e,r,t)};Object.defineProperty(Q,"_\
+    _esModule",{value:!0});Q.noop=void 0;function ac(){}Q.noop=ac;Hs(Us(),Q);Hs(Fs(),Q)});var Vs=g(Ws=>{Ws.default=()=>()=>{}});var zs=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var lc=Vs(),dr=200;
+    ee.MAX_ARGUMENT_LENGTH=dr;var cc="ioredis";function Gs(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
+    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=Gs;function Ys(r,e){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=Ys;function dc(r){let e=(0,lc.default)(`${cc}:${r}`);function t(...n){
+    if(e.enabled){for(let s=1;s<n.length;s++){let i=Gs(n[s]);typeof i=="string"&&i.length>dr&&(n[s]=Ys(i,dr))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}ee.default=
-    cc});var Qs=g(Ks=>{Ks.default={}});var Y=g(b=>{"use strict";Object.defineProperty(b,"__esModule",{value:!0});b.noop=b.isArguments=b.defaults=b.Debug=b.zipMap=b.isResp2SubscriberMode=b.CONNECTION_CLOSED_ERROR_MSG=
-    b.shuffle=b.sample=b.resolveTLSProfile=b.parseURL=b.optimizeErrorStack=b.toArg=b.convertMapToArray=b.convertObjectToArray=b.timeout=b.packObject=b.isInt=b.wrapMultiResult=
-    b.convertBufferToString=void 0;var Ye=kt();Object.defineProperty(b,"defaults",{enumerable:!0,get:function(){return Ye.defaults}});Object.defineProperty(b,"isArg\
-    uments",{enumerable:!0,get:function(){return Ye.isArguments}});Object.defineProperty(b,"noop",{enumerable:!0,get:function(){return Ye.noop}});var dc=zs();b.Debug=
-    dc.default;var uc=Qs();function ur(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():ur(r[s],e);return n}if(fc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
-    ur(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}b.convertBufferToString=
-    ur;function fc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function pc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}b.wrapMultiResult=pc;function Js(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}b.isInt=Js;function yc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}b.packObject=yc;function hc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}b.timeout=hc;function mc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}b.convertObjectToArray=mc;function gc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}b.convertMapToArray=gc;function Sc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}b.toArg=Sc;function kc(r,e,t){let n=e.split(`
+    dc});var Qs=g(Ks=>{Ks.default={}});var G=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
+    k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
+    k.convertBufferToString=void 0;var Ge=bt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Ge.defaults}});Object.defineProperty(k,"isArg\
+    uments",{enumerable:!0,get:function(){return Ge.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Ge.noop}});var uc=zs();k.Debug=
+    uc.default;var fc=Qs();function ur(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():ur(r[s],e);return n}if(pc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    ur(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
+    ur;function pc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function yc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=yc;function Js(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}k.isInt=Js;function hc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=hc;function mc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=mc;function gc(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=gc;function Sc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}k.convertMapToArray=Sc;function bc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}k.toArg=bc;function kc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}b.optimizeErrorStack=kc;function bc(r){if(Js(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=Xs(h,y)}),(0,Ye.
+    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=kc;function _c(r){if(Js(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=Xs(h,y)}),(0,Ge.
     defaults)(l,u)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=Xs(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
-    1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Ye.defaults)(o,i),o}b.parseURL=
-    bc;function Xs(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function _c(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=uc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}b.resolveTLSProfile=_c;function wc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}b.sample=wc;function Ec(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}b.shuffle=Ec;b.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Pc(r){return!!r?.subscriber&&r?.protocol!==3}b.isResp2SubscriberMode=
-    Pc;function xc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}b.zipMap=xc});var Zs=g(Ae=>{"use strict";Object.defineProperty(Ae,"__esModule",{value:!0});Ae.parseBlockOption=Ae.parseSecondsArgument=void 0;var fr=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return fr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Rc=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},vc=r=>{let e=fr(r);if(e!==void 0)return e<=0?0:e*1e3};Ae.parseSecondsArgument=vc;var Tc=r=>{for(let e=0;e<r.
-    length;e++){let t=Rc(r[e]);if(t&&t.toLowerCase()==="block"){let n=fr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ae.parseBlockOption=Tc});var ei=g(x=>{"use strict";Object.defineProperty(x,"__esModule",{value:!0});x.sortedSetWithScorePairCommands=x.transformStreamReadReply=x.transformPairReply=x.transformVsimReply=
-    x.wrapStreamMapPairs=x.flattenNestedArrayItems=x.passthroughReplyTransformer=void 0;var Cc=function(r){return r};x.passthroughReplyTransformer=Cc;var Ac=function(r){
+    1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Ge.defaults)(o,i),o}k.parseURL=
+    _c;function Xs(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function wc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=fc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=wc;function Ec(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Ec;function Rc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}k.shuffle=Rc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function xc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
+    xc;function Pc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Pc});var Zs=g(Ae=>{"use strict";Object.defineProperty(Ae,"__esModule",{value:!0});Ae.parseBlockOption=Ae.parseSecondsArgument=void 0;var fr=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return fr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},vc=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},Tc=r=>{let e=fr(r);if(e!==void 0)return e<=0?0:e*1e3};Ae.parseSecondsArgument=Tc;var Cc=r=>{for(let e=0;e<r.
+    length;e++){let t=vc(r[e]);if(t&&t.toLowerCase()==="block"){let n=fr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ae.parseBlockOption=Cc});var ei=g(x=>{"use strict";Object.defineProperty(x,"__esModule",{value:!0});x.sortedSetWithScorePairCommands=x.transformStreamReadReply=x.transformPairReply=x.transformVsimReply=
+    x.wrapStreamMapPairs=x.flattenNestedArrayItems=x.passthroughReplyTransformer=void 0;var Ac=function(r){return r};x.passthroughReplyTransformer=Ac;var Oc=function(r){
     if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};x.
-    flattenNestedArrayItems=Ac;var Oc={2:{legacy:x.passthroughReplyTransformer,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},
-    Mc={2:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},Ic=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};x.wrapStreamMapPairs=Ic;var Dc={2:{legacy:x.passthroughReplyTransformer,
-    resp3:x.passthroughReplyTransformer},3:{legacy:x.wrapStreamMapPairs,resp3:x.passthroughReplyTransformer}},Lc=function(r,e){return Mc[e.protocol][e.replyMapping](
-    r,e)};x.transformVsimReply=Lc;var Nc=function(r,e){return Oc[e.protocol][e.replyMapping](r,e)};x.transformPairReply=Nc;var Bc=function(r,e){return Dc[e.protocol][e.
-    replyMapping](r,e)};x.transformStreamReadReply=Bc;x.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var te=g(yr=>{"use strict";Object.defineProperty(yr,"__esModule",{value:!0});var ti=Te(),$c=mt(),qc=we(),Ee=Y(),bt=Zs(),Oe=ei(),j=class r{static checkFlag(e,t){
+    flattenNestedArrayItems=Oc;var Mc={2:{legacy:x.passthroughReplyTransformer,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},
+    Ic={2:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},Dc=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};x.wrapStreamMapPairs=Dc;var Lc={2:{legacy:x.passthroughReplyTransformer,
+    resp3:x.passthroughReplyTransformer},3:{legacy:x.wrapStreamMapPairs,resp3:x.passthroughReplyTransformer}},Nc=function(r,e){return Ic[e.protocol][e.replyMapping](
+    r,e)};x.transformVsimReply=Nc;var Bc=function(r,e){return Mc[e.protocol][e.replyMapping](r,e)};x.transformPairReply=Bc;var $c=function(r,e){return Lc[e.protocol][e.
+    replyMapping](r,e)};x.transformStreamReadReply=$c;x.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var te=g(yr=>{"use strict";Object.defineProperty(yr,"__esModule",{value:!0});var ti=Te(),qc=mt(),jc=we(),Ee=G(),kt=Zs(),Oe=ei(),j=class r{static checkFlag(e,t){
     return t=t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.
     reply[e]=t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:$c(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:qc(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
@@ -2200,13 +2267,13 @@ data:
     ()=>{this.isSettled||this.reject(new Error("Command timed out"))},e))}setBlockingTimeout(e){if(e<=0)return;this._blockingTimeoutTimer&&(clearTimeout(this._blockingTimeoutTimer),
     this._blockingTimeoutTimer=void 0);let t=Date.now();this._blockingDeadline===void 0&&(this._blockingDeadline=t+e);let n=this._blockingDeadline-t;if(n<=0){this.resolve(
     null);return}this._blockingTimeoutTimer=setTimeout(()=>{if(this.isSettled){this._blockingTimeoutTimer=void 0;return}this._blockingTimeoutTimer=void 0,this.resolve(
-    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,bt.parseSecondsArgument)(e[4]);
-    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,bt.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,bt.parseSecondsArgument)(
-    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,bt.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
+    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,kt.parseSecondsArgument)(e[4]);
+    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,kt.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,kt.parseSecondsArgument)(
+    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,kt.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
     this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,Ee.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,qc.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,ti.exists)(this.name,{caseInsensitive:!0}))){
+    n(s)}});this.promise=(0,jc.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,ti.exists)(this.name,{caseInsensitive:!0}))){
     let t=(0,ti.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
     return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};j.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
@@ -2222,23 +2289,23 @@ data:
     field",Oe.transformPairReply);j.setReplyTransformer("xread",Oe.transformStreamReadReply);j.setReplyTransformer("xreadgroup",Oe.transformStreamReadReply);for(let r of Oe.
     sortedSetWithScorePairCommands)j.setReplyTransformer(r,Oe.transformPairReply);var pr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var _t=g(mr=>{"use strict";Object.defineProperty(mr,"__esModule",{value:!0});var jc=Y(),Uc=(0,jc.Debug)("AbstractConnector"),hr=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{Uc("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};mr.default=hr});var si=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Fc=require("net"),Hc=require("tls"),Vc=Y(),Gc=_t(),gr=class extends Gc.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var _t=g(mr=>{"use strict";Object.defineProperty(mr,"__esModule",{value:!0});var Uc=G(),Fc=(0,Uc.Debug)("AbstractConnector"),hr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{Fc("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};mr.default=hr});var si=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Hc=require("net"),Wc=require("tls"),Vc=G(),Gc=_t(),gr=class extends Gc.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(Vc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Hc.connect)(n):this.stream=(0,Fc.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Sr.default=gr});var ii=g(br=>{"use strict";Object.defineProperty(br,"__esModule",{value:!0});function Yc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
-    (e.port||26379)}var kr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
+    process.nextTick(()=>{if(!this.connecting){i(new Error(Vc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Wc.connect)(n):this.stream=(0,Hc.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Sr.default=gr});var ii=g(kr=>{"use strict";Object.defineProperty(kr,"__esModule",{value:!0});function Yc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    (e.port||26379)}var br=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
     0}add(e){for(let t=0;t<this.sentinels.length;t++)if(Yc(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};br.default=kr});var ai=g(wt=>{"use strict";Object.defineProperty(wt,"__esModule",{value:!0});wt.FailoverDetector=void 0;var Wc=Y(),_r=(0,Wc.Debug)("FailoverDetector"),oi="+swit\
+     @${this.cursor}`}};kr.default=br});var ai=g(wt=>{"use strict";Object.defineProperty(wt,"__esModule",{value:!0});wt.FailoverDetector=void 0;var zc=G(),_r=(0,zc.Debug)("FailoverDetector"),oi="+swit\
     ch-master",wr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
     disconnect()}async subscribe(){_r("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(oi).catch(s=>{_r("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
     s===oi&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,_r("Failover detected, disconnecting"),this.connector.disconnect()}};wt.FailoverDetector=
-    wr});var Et=g(ze=>{"use strict";Object.defineProperty(ze,"__esModule",{value:!0});ze.SentinelIterator=void 0;var zc=require("net"),We=Y(),Kc=require("tls"),li=ii();ze.
-    SentinelIterator=li.default;var Qc=_t(),Xc=Ke(),Jc=ai(),Me=(0,We.Debug)("SentinelConnector"),Er=class extends Qc.default{constructor(e){if(super(e.disconnectTimeout),
+    wr});var Et=g(ze=>{"use strict";Object.defineProperty(ze,"__esModule",{value:!0});ze.SentinelIterator=void 0;var Kc=require("net"),Ye=G(),Qc=require("tls"),li=ii();ze.
+    SentinelIterator=li.default;var Xc=_t(),Jc=Ke(),Zc=ai(),Me=(0,Ye.Debug)("SentinelConnector"),Er=class extends Xc.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
     options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new li.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
     e.role;return t||(Me("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
@@ -2246,68 +2313,68 @@ data:
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
     ++this.retryAttempts):null,u=typeof l!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
     er ${l}ms.`;t&&(u+=` Last error: ${t.message}`),Me(u);let f=new Error(u);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
-    let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(We.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
+    let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Ye.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return Me("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,Kc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,zc.createConnection)(i),this.stream.once("\
+    this.stream=(0,Qc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,Kc.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
     se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Me(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
-    if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(We.packObject).forEach(n=>{if((n.flags?n.
+    if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(Ye.packObject).forEach(n=>{if((n.flags?n.
     flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(ci(n));this.sentinelIterator.add(i)&&Me("adding sentinel %s:%s",i.
     host,i.port)}}),Me("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
-    "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(We.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(Zc(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Xc.
+    "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(Ye.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
+    sentinelNatResolve(ed(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Jc.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",ed);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",td);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new Jc.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};ze.default=Er;function Zc(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new Zc.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};ze.default=Er;function ed(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,We.sample)(r)),ci(t)}function ci(r){return{host:r.ip,port:Number(r.port)}}function ed(){}});var di=g(Ie=>{"use strict";Object.defineProperty(Ie,"__esModule",{value:!0});Ie.SentinelConnector=Ie.StandaloneConnector=void 0;var td=si();Ie.StandaloneConnector=
-    td.default;var rd=Et();Ie.SentinelConnector=rd.default});var pi=g((gp,fi)=>{"use strict";var ui=require("assert"),Qe=require("util");function De(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ye.sample)(r)),ci(t)}function ci(r){return{host:r.ip,port:Number(r.port)}}function td(){}});var di=g(Ie=>{"use strict";Object.defineProperty(Ie,"__esModule",{value:!0});Ie.SentinelConnector=Ie.StandaloneConnector=void 0;var rd=si();Ie.StandaloneConnector=
+    rd.default;var nd=Et();Ie.SentinelConnector=nd.default});var pi=g((Sp,fi)=>{"use strict";var ui=require("assert"),Qe=require("util");function De(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}Qe.inherits(De,Error);Object.defineProperty(De.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
-    function Pr(r,e,t){ui(e),ui.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
-    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Qe.inherits(Pr,De);Object.defineProperty(
-    Pr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function xr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
+    function Rr(r,e,t){ui(e),ui.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
+    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Qe.inherits(Rr,De);Object.defineProperty(
+    Rr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function xr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
     let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}Qe.inherits(xr,De);Object.defineProperty(
-    xr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Pt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
-    Error.captureStackTrace(this,this.constructor)}Qe.inherits(Pt,De);Object.defineProperty(Pt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Rr(r){
-    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Qe.inherits(Rr,Pt);Object.defineProperty(
-    Rr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});fi.exports={RedisError:De,ParserError:Pr,ReplyError:xr,AbortError:Pt,InterruptError:Rr}});var mi=g((Sp,hi)=>{"use strict";var yi=require("assert"),Le=class extends Error{get name(){return this.constructor.name}},vr=class extends Le{constructor(e,t,n){
+    xr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Rt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    Error.captureStackTrace(this,this.constructor)}Qe.inherits(Rt,De);Object.defineProperty(Rt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Pr(r){
+    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Qe.inherits(Pr,Rt);Object.defineProperty(
+    Pr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});fi.exports={RedisError:De,ParserError:Rr,ReplyError:xr,AbortError:Rt,InterruptError:Pr}});var mi=g((bp,hi)=>{"use strict";var yi=require("assert"),Le=class extends Error{get name(){return this.constructor.name}},vr=class extends Le{constructor(e,t,n){
     yi(t),yi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},Tr=class extends Le{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
     return this.constructor.name}},xt=class extends Le{get name(){return this.constructor.name}},Cr=class extends xt{get name(){return this.constructor.name}};hi.exports=
-    {RedisError:Le,ParserError:vr,ReplyError:Tr,AbortError:xt,InterruptError:Cr}});var Xe=g((kp,gi)=>{"use strict";var nd=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?pi():mi();gi.exports=nd});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});var sd=Xe(),Ar=class extends sd.AbortError{constructor(e){let t=`Reached the max re\
+    {RedisError:Le,ParserError:vr,ReplyError:Tr,AbortError:xt,InterruptError:Cr}});var Xe=g((kp,gi)=>{"use strict";var sd=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?pi():mi();gi.exports=sd});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});var id=Xe(),Ar=class extends id.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};Or.default=Ar});var ki=g(Rt=>{"use strict";Object.defineProperty(Rt,"__esModule",{value:!0});Rt.MaxRetriesPerRequestError=void 0;var id=Si();Rt.MaxRetriesPerRequestError=id.default});var bi=g(vt=>{"use strict";Object.defineProperty(vt,"__esModule",{value:!0});vt.PACKAGE_VERSION=void 0;vt.PACKAGE_VERSION="6.0.0"});var _i=g(Dr=>{"use strict";Object.defineProperty(Dr,"__esModule",{value:!0});var Ir=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    return this.constructor.name}};Or.default=Ar});var bi=g(Pt=>{"use strict";Object.defineProperty(Pt,"__esModule",{value:!0});Pt.MaxRetriesPerRequestError=void 0;var od=Si();Pt.MaxRetriesPerRequestError=od.default});var ki=g(vt=>{"use strict";Object.defineProperty(vt,"__esModule",{value:!0});vt.PACKAGE_VERSION=void 0;vt.PACKAGE_VERSION="6.0.0"});var _i=g(Dr=>{"use strict";Object.defineProperty(Dr,"__esModule",{value:!0});var Ir=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
     this.set[Mr(e)][t]=!0}del(e,t){delete this.set[Mr(e)][t]}channels(e){return Object.keys(this.set[Mr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
     this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Dr.default=Ir;function Mr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
     ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var wi=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.VerbatimString=void 0;var Lr=class extends String{constructor(e,t){super(t),this.
-    format=e}};Tt.VerbatimString=Lr});var Pi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.BlobError=Ne.SimpleError=void 0;var Ei=Xe(),Nr=class extends Ei.ReplyError{get name(){
-    return"ReplyError"}};Ne.SimpleError=Nr;var Br=class extends Ei.ReplyError{get name(){return"ReplyError"}};Ne.BlobError=Br});var Yi=g(m=>{"use strict";var k=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
+    format=e}};Tt.VerbatimString=Lr});var Ri=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.BlobError=Ne.SimpleError=void 0;var Ei=Xe(),Nr=class extends Ei.ReplyError{get name(){
+    return"ReplyError"}};Ne.SimpleError=Nr;var Br=class extends Ei.ReplyError{get name(){return"ReplyError"}};Ne.BlobError=Br});var Gi=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,Je,p,re,Bt,Gi,cn,U,xi,$r,qr,jr,Ur,Ct,ce,Fr,Hr,At,Vr,
-    Gr,Yr,Ot,Ri,dn,Wr,Ze,Be,zr,de,vi,et,Ti,Kr,Ci,ue,Qr,Ai,Oi,Mi,Xr,Ii,Di,Jr,Li,Zr,Ni,z,Mt,It,en,Bi,tt,$i,tn,qi,rn,nn,ji,sn,Ui,on,Dt,an,ln,Fi,rt,Lt,Hi,nt;Object.defineProperty(
-    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Vi=wi(),Nt=Pi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,Je,p,re,Bt,Vi,cn,U,xi,$r,qr,jr,Ur,Ct,ce,Fr,Hr,At,Wr,
+    Vr,Gr,Ot,Pi,dn,Yr,Ze,Be,zr,de,vi,et,Ti,Kr,Ci,ue,Qr,Ai,Oi,Mi,Xr,Ii,Di,Jr,Li,Zr,Ni,z,Mt,It,en,Bi,tt,$i,tn,qi,rn,nn,ji,sn,Ui,on,Dt,an,ln,Fi,rt,Lt,Hi,nt;Object.defineProperty(
+    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Wi=wi(),Nt=Ri();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var E={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
     i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var $t=class{constructor(e){d.add(this),p.set(this,0),re.set(this,void 0),Bt.set(
-    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,k(this,Bt,{...e.getTypeMapping(),
-    ...m.PUSH_TYPE_MAPPING},"f")}reset(){k(this,p,0,"f"),k(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){k(this,p,c(this,p,"f")-e.length,"f");return}
-    if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){k(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(k(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){k(this,re,c(this,d,"m",Gi).bind(this,n),"f");break}if(c(this,d,"m",cn).call(this,n,e))break}while(c(this,p,"f")<e.length);k(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=$t;Je=$t,p=new WeakMap,re=new WeakMap,Bt=new WeakMap,d=new WeakSet,Gi=function(e,t){return k(this,re,void 0,"f"),
+    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,Bt,{...e.getTypeMapping(),
+    ...m.PUSH_TYPE_MAPPING},"f")}reset(){b(this,p,0,"f"),b(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){b(this,p,c(this,p,"f")-e.length,"f");return}
+    if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){b(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(b(this,p,(t=
+    c(this,p,"f"),++t),"f")===e.length){b(this,re,c(this,d,"m",Vi).bind(this,n),"f");break}if(c(this,d,"m",cn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=$t;Je=$t,p=new WeakMap,re=new WeakMap,Bt=new WeakMap,d=new WeakSet,Vi=function(e,t){return b(this,re,void 0,"f"),
     c(this,d,"m",cn).call(this,e,t)},cn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,d,"m",$r).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
     return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",qr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
     d,"m",U).call(this,this.onReply,c(this,d,"m",jr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",U).call(
     this,this.onReply,c(this,d,"m",Fr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,d,"m",U).call(this,this.onReply,
-    c(this,d,"m",Gr).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,
+    c(this,d,"m",Vr).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,
     "m",de).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",
     et).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",Qr).
     call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",U).call(this,this.onErrorReply,c(this,d,"m",
@@ -2315,57 +2382,57 @@ data:
     this,d,"m",U).call(this,this.onReply,c(this,d,"m",It).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,d,"m",U).call(this,this.onReply,c(
     this,d,"m",tn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",sn).call(this,this.getTypeMapping(),
     t));case m.RESP_TYPES.PUSH:return c(this,d,"m",U).call(this,this.onPush,c(this,d,"m",It).call(this,c(this,Bt,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},U=function(e,t){return typeof t=="function"?(k(this,re,c(this,d,"m",xi).bind(this,e,t),"f"),!0):(e(t),!1)},xi=function(e,t,n){
-    return k(this,re,void 0,"f"),c(this,d,"m",U).call(this,e,t(n))},$r=function(){return k(this,p,c(this,p,"f")+2,"f"),null},qr=function(e,t){let n=t[c(this,p,"f")]===
-    E.t;return k(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},jr=function(e,t){if(e===String)return c(this,d,"m",de).call(this,String,t);switch(t[c(this,p,"f")]){case E["\
+     ${e} "${String.fromCharCode(e)}"`)}},U=function(e,t){return typeof t=="function"?(b(this,re,c(this,d,"m",xi).bind(this,e,t),"f"),!0):(e(t),!1)},xi=function(e,t,n){
+    return b(this,re,void 0,"f"),c(this,d,"m",U).call(this,e,t(n))},$r=function(){return b(this,p,c(this,p,"f")+2,"f"),null},qr=function(e,t){let n=t[c(this,p,"f")]===
+    E.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},jr=function(e,t){if(e===String)return c(this,d,"m",de).call(this,String,t);switch(t[c(this,p,"f")]){case E["\
     +"]:return c(this,d,"m",Ur).call(this,!1,t);case E["-"]:return c(this,d,"m",Ur).call(this,!0,t);default:return c(this,d,"m",Ct).call(this,!1,c(this,d,"m",ce).bind(
-    this,0),t)}},Ur=function(e,t){var n;let s=c(this,d,"m",ce).bind(this,0);return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ct).bind(this,e,s):c(
+    this,0),t)}},Ur=function(e,t){var n;let s=c(this,d,"m",ce).bind(this,0);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ct).bind(this,e,s):c(
     this,d,"m",Ct).call(this,e,s,t)},Ct=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},ce=function r(e,t){let n=c(this,
-    p,"f");do{let s=t[n];if(s===E["\r"])return k(this,p,n+2,"f"),e;e=e*10+s-E[0]}while(++n<t.length);return k(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Fr=function(e,t){
+    p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10+s-E[0]}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Fr=function(e,t){
     if(e===String)return c(this,d,"m",de).call(this,String,t);switch(t[c(this,p,"f")]){case E["+"]:return c(this,d,"m",Hr).call(this,!1,t);case E["-"]:return c(this,
-    d,"m",Hr).call(this,!0,t);default:return c(this,d,"m",At).call(this,!1,c(this,d,"m",Vr).bind(this,0n),t)}},Hr=function(e,t){var n;let s=c(this,d,"m",Vr).bind(this,
-    0n);return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",At).bind(this,e,s):c(this,d,"m",At).call(this,e,s,t)},At=function r(e,t,n){let s=t(n);return typeof s==
-    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},Vr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===E["\r"])return k(this,p,n+2,"f"),e;e=e*10n+BigInt(
-    s-E[0])}while(++n<t.length);return k(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Gr=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",de).call(this,e,
-    t);switch(t[c(this,p,"f")]){case E.n:return k(this,p,c(this,p,"f")+5,"f"),NaN;case E["+"]:return c(this,d,"m",Yr).call(this,!1,t);case E["-"]:return c(this,d,"m",
-    Yr).call(this,!0,t);default:return c(this,d,"m",Ot).call(this,!1,0,t)}},Yr=function(e,t){var n;return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
-    Ot).bind(this,e,0):c(this,d,"m",Ot).call(this,e,0,t)},Ot=function(e,t,n){return n[c(this,p,"f")]===E.i?(k(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",Ri).
-    call(this,e,t,n)},Ri=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case E["."]:return k(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",Wr).
-    call(this,e,0,t,n):c(this,d,"m",Wr).bind(this,e,0,t);case E.E:case E.e:{k(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",Ze).call(this,
-    o,n):c(this,d,"m",Ze).bind(this,o)}case E["\r"]:return k(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-E[0]}}while(++s<n.length);return k(this,p,s,"f"),c(this,d,"m",r).
-    bind(this,e,t)},Wr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case E.E:case E.e:{k(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
-    c(this,d,"m",Ze).bind(this,a):c(this,d,"m",Ze).call(this,a,s)}case E["\r"]:return k(this,p,i+2,"f"),e?-n:n}t<c(Je,Je,"f",dn).length&&(n+=(o-E[0])*c(Je,Je,"f",dn)[t++])}while(++i<
-    s.length);return k(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Ze=function(e,t){var n,s;switch(t[c(this,p,"f")]){case E["+"]:return k(this,p,(n=c(this,p,"f"),
-    ++n),"f")===t.length?c(this,d,"m",Be).bind(this,!1,e,0):c(this,d,"m",Be).call(this,!1,e,0,t);case E["-"]:return k(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
+    d,"m",Hr).call(this,!0,t);default:return c(this,d,"m",At).call(this,!1,c(this,d,"m",Wr).bind(this,0n),t)}},Hr=function(e,t){var n;let s=c(this,d,"m",Wr).bind(this,
+    0n);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",At).bind(this,e,s):c(this,d,"m",At).call(this,e,s,t)},At=function r(e,t,n){let s=t(n);return typeof s==
+    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},Wr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10n+BigInt(
+    s-E[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Vr=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",de).call(this,e,
+    t);switch(t[c(this,p,"f")]){case E.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case E["+"]:return c(this,d,"m",Gr).call(this,!1,t);case E["-"]:return c(this,d,"m",
+    Gr).call(this,!0,t);default:return c(this,d,"m",Ot).call(this,!1,0,t)}},Gr=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
+    Ot).bind(this,e,0):c(this,d,"m",Ot).call(this,e,0,t)},Ot=function(e,t,n){return n[c(this,p,"f")]===E.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",Pi).
+    call(this,e,t,n)},Pi=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case E["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",Yr).
+    call(this,e,0,t,n):c(this,d,"m",Yr).bind(this,e,0,t);case E.E:case E.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",Ze).call(this,
+    o,n):c(this,d,"m",Ze).bind(this,o)}case E["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-E[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,d,"m",r).
+    bind(this,e,t)},Yr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case E.E:case E.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
+    c(this,d,"m",Ze).bind(this,a):c(this,d,"m",Ze).call(this,a,s)}case E["\r"]:return b(this,p,i+2,"f"),e?-n:n}t<c(Je,Je,"f",dn).length&&(n+=(o-E[0])*c(Je,Je,"f",dn)[t++])}while(++i<
+    s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Ze=function(e,t){var n,s;switch(t[c(this,p,"f")]){case E["+"]:return b(this,p,(n=c(this,p,"f"),
+    ++n),"f")===t.length?c(this,d,"m",Be).bind(this,!1,e,0):c(this,d,"m",Be).call(this,!1,e,0,t);case E["-"]:return b(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
     this,d,"m",Be).bind(this,!0,e,0):c(this,d,"m",Be).call(this,!0,e,0,t)}return c(this,d,"m",Be).call(this,!1,e,0,t)},Be=function r(e,t,n,s){let i=c(this,p,"f");do{
-    let o=s[i];if(o===E["\r"])return k(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-E[0]}while(++i<s.length);return k(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},zr=
-    function(e,t){for(;e[t]!==E["\r"];)if(++t===e.length)return k(this,p,e.length,"f"),-1;return k(this,p,t+2,"f"),t},de=function(e,t){let n=c(this,p,"f"),s=c(this,
+    let o=s[i];if(o===E["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-E[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},zr=
+    function(e,t){for(;e[t]!==E["\r"];)if(++t===e.length)return b(this,p,e.length,"f"),-1;return b(this,p,t+2,"f"),t},de=function(e,t){let n=c(this,p,"f"),s=c(this,
     d,"m",zr).call(this,t,n);if(s===-1)return c(this,d,"m",vi).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},vi=function r(e,t,n){
     let s=c(this,p,"f"),i=c(this,d,"m",zr).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,d,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
-    concat(e);return t===Buffer?o:o.toString()},et=function(e,t){if(t[c(this,p,"f")]===E["-"])return k(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,d,"m",ce).call(
+    concat(e);return t===Buffer?o:o.toString()},et=function(e,t){if(t[c(this,p,"f")]===E["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,d,"m",ce).call(
     this,0,t);return typeof n=="function"?c(this,d,"m",Ti).bind(this,n,e):c(this,p,"f")>=t.length?c(this,d,"m",ue).bind(this,n,e):c(this,d,"m",ue).call(this,n,e,t)},
     Ti=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,d,"m",ue).bind(this,s,t):c(this,d,"m",
-    ue).call(this,s,t,n)},Kr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return k(this,p,s.length,"f"),c(this,d,"m",Ci).
-    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return k(this,p,i+t,"f"),n===Buffer?o:o.toString()},Ci=function r(e,t,n,s,i){let o=c(this,p,"f")+
-    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),k(this,p,i.length,"f"),c(this,d,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
-    "f"),o)),k(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ue=function(e,t,n){return c(this,d,"m",Kr).call(this,e,2,t,n)},Qr=function(e,t){
+    ue).call(this,s,t,n)},Kr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,d,"m",Ci).
+    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Ci=function r(e,t,n,s,i){let o=c(this,p,"f")+
+    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,d,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
+    "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ue=function(e,t,n){return c(this,d,"m",Kr).call(this,e,2,t,n)},Qr=function(e,t){
     return c(this,d,"m",Ai).call(this,c(this,d,"m",ce).bind(this,0),e,t)},Ai=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):
-    c(this,d,"m",Oi).call(this,s,t,n)},Oi=function(e,t,n){let s=e-4;return t===Vi.VerbatimString?c(this,d,"m",Mi).call(this,s,n):(k(this,p,c(this,p,"f")+4,"f"),c(this,
+    c(this,d,"m",Oi).call(this,s,t,n)},Oi=function(e,t,n){let s=e-4;return t===Wi.VerbatimString?c(this,d,"m",Mi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
     p,"f")>=n.length?c(this,d,"m",ue).bind(this,s,t):c(this,d,"m",ue).call(this,s,t,n))},Mi=function(e,t){let n=c(this,d,"m",Kr).bind(this,3,1,String);return c(this,
     p,"f")>=t.length?c(this,d,"m",Xr).bind(this,e,n):c(this,d,"m",Xr).call(this,e,n,t)},Xr=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).
     bind(this,e,s):c(this,d,"m",Ii).call(this,e,s,n)},Ii=function(e,t,n){return c(this,d,"m",Di).call(this,t,c(this,d,"m",ue).bind(this,e,String),n)},Di=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new Vi.VerbatimString(e,s)},Jr=function(e){let t=c(this,d,"m",de).call(this,String,e);return typeof t==
+    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new Wi.VerbatimString(e,s)},Jr=function(e){let t=c(this,d,"m",de).call(this,String,e);return typeof t==
     "function"?c(this,d,"m",Li).bind(this,t):new Nt.SimpleError(t)},Li=function r(e,t){let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Nt.SimpleError(
     n)},Zr=function(e){let t=c(this,d,"m",et).call(this,String,e);return typeof t=="function"?c(this,d,"m",Ni).bind(this,t):new Nt.BlobError(t)},Ni=function r(e,t){
-    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Nt.BlobError(n)},z=function(e,t){var n;let s=t[c(this,p,"f")];return k(this,p,(n=c(this,
+    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Nt.BlobError(n)},z=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
     p,"f"),++n),"f")===t.length?c(this,d,"m",Mt).bind(this,s,e):c(this,d,"m",Mt).call(this,s,e,t)},Mt=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
     d,"m",$r).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,d,"m",qr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,d,"m",jr).call(
     this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",Fr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
-    d,"m",Gr).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",de).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
+    d,"m",Vr).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",de).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
     BLOB_STRING:return c(this,d,"m",et).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",Qr).call(this,t[m.RESP_TYPES.
     VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",Jr).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",Zr).call(this,n);case m.
     RESP_TYPES.ARRAY:return c(this,d,"m",It).call(this,t,n);case m.RESP_TYPES.SET:return c(this,d,"m",tn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,d,"m",sn).
-    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},It=function(e,t){return t[c(this,p,"f")]===E["-"]?(k(this,p,c(this,
+    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},It=function(e,t){return t[c(this,p,"f")]===E["-"]?(b(this,p,c(this,
     p,"f")+4,"f"),null):c(this,d,"m",en).call(this,c(this,d,"m",ce).call(this,0,t),e,t)},en=function(e,t,n){return typeof e=="function"?c(this,d,"m",Bi).bind(this,e,
     t):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},Bi=function(e,t,n){return c(this,d,"m",en).call(this,e(n),t,n)},tt=function r(e,t,n,s){for(let i=t;i<e.length;i++){
     if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,i,n);let o=c(this,d,"m",z).call(this,n,s);if(typeof o=="function")return c(this,d,"m",$i).bind(this,
@@ -2381,7 +2448,7 @@ data:
     Dt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",an).call(this,n,s);if(typeof i=="functio\
     n")return c(this,d,"m",Fi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",rt).bind(this,e,t,i,c(this,d,"m",z).bind(this,n),n);let o=c(this,d,
     "m",z).call(this,n,s);if(typeof o=="function")return c(this,d,"m",rt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},an=function(e,t){var n;let s=t[c(this,p,"f")];
-    return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",ln).bind(this,s,e):c(this,d,"m",ln).call(this,s,e,t)},ln=function(e,t,n){switch(e){case m.RESP_TYPES.
+    return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",ln).bind(this,s,e):c(this,d,"m",ln).call(this,s,e,t)},ln=function(e,t,n){switch(e){case m.RESP_TYPES.
     SIMPLE_STRING:return c(this,d,"m",de).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",et).call(this,String,n);default:return c(this,d,"m",
     Mt).call(this,e,t,n)}},Fi=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
     this,d,"m",rt).bind(this,e,t,o,c(this,d,"m",z).bind(this,s),s);let a=c(this,d,"m",z).call(this,s,i);return typeof a=="function"?c(this,d,"m",rt).bind(this,e,t,o,
@@ -2394,14 +2461,14 @@ data:
     this,d,"m",z).call(this,s,i);return typeof a=="function"?c(this,d,"m",nt).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
     configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,d,"m",Lt).call(this,e,t-1,s,i))},nt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
     d,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,d,
-    "m",Lt).call(this,e,t-1,i,o))};dn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Qi=g(yn=>{"use strict";Object.defineProperty(yn,"__esModule",{value:!0});var Wi=te(),od=Y(),zi=_i(),q=Yi(),Ki=(0,od.Debug)("dataHandler"),pn=class{constructor(e,t){
-    this.redis=e;let n=cd(t),s=new q.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    "m",Lt).call(this,e,t-1,i,o))};dn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Qi=g(yn=>{"use strict";Object.defineProperty(yn,"__esModule",{value:!0});var Yi=te(),ad=G(),zi=_i(),q=Gi(),Ki=(0,ad.Debug)("dataHandler"),pn=class{constructor(e,t){
+    this.redis=e;let n=dd(t),s=new q.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
     redis.emit("moved"),this.redis.handleReconnection(e,t)}returnReply(e){if(this.handleMonitorReply(e)||this.redis.condition.protocol!==3&&this.handleSubscriberReply(
-    e))return;let t=this.shiftCommand(e);t&&(Wi.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new zi.default,this.redis.
-    condition.subscriber.add(t.command.name,e[1].toString()),un(t.command,e[2])||this.redis.commandQueue.unshift(t)):Wi.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
+    e))return;let t=this.shiftCommand(e);t&&(Yi.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new zi.default,this.redis.
+    condition.subscriber.add(t.command.name,e[1].toString()),un(t.command,e[2])||this.redis.commandQueue.unshift(t)):Yi.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
     name)?fn(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
     switch(Ki('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
     ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new zi.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
@@ -2420,22 +2487,22 @@ data:
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};yn.default=pn;var ad={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};yn.default=pn;var ld={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,
     [q.RESP_TYPES.BLOB_STRING]:Buffer,[q.RESP_TYPES.VERBATIM_STRING]:Buffer,[q.RESP_TYPES.BIG_NUMBER]:String,[q.RESP_TYPES.DOUBLE]:Buffer,[q.RESP_TYPES.BOOLEAN]:Number,
-    [q.RESP_TYPES.MAP]:Array,[q.RESP_TYPES.SET]:Array},ld={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,[q.RESP_TYPES.BLOB_STRING]:Buffer,[q.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [q.RESP_TYPES.BIG_NUMBER]:String,[q.RESP_TYPES.SET]:Array};function cd(r){let e=r.replyMapping==="resp3"?ld:ad;return r.stringNumbers?{...e,[q.RESP_TYPES.NUMBER]:String,
+    [q.RESP_TYPES.MAP]:Array,[q.RESP_TYPES.SET]:Array},cd={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,[q.RESP_TYPES.BLOB_STRING]:Buffer,[q.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [q.RESP_TYPES.BIG_NUMBER]:String,[q.RESP_TYPES.SET]:Array};function dd(r){let e=r.replyMapping==="resp3"?cd:ld;return r.stringNumbers?{...e,[q.RESP_TYPES.NUMBER]:String,
     [q.RESP_TYPES.DOUBLE]:String}:e}var fe=new WeakMap;function un(r,e){let t=fe.has(r)?fe.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),fe.delete(r),!0):(fe.
     set(r,t),!1)}function fn(r,e){let t=fe.has(r)?fe.get(r):r.args.length;return t===0?Number(e)===0?(fe.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
-    (fe.set(r,t),!1))}});var st=g(R=>{"use strict";Object.defineProperty(R,"__esModule",{value:!0});R.interceptHimportControlCommand=R.isHimportControlCommand=R.isInternalHimportCommand=
-    R.unbindHimportCoordinator=R.setHimportRole=R.interceptHimportPipeline=R.interceptHimportCommand=R.getHimportBinding=R.bindHimportCoordinator=R.cloneHimportFieldsets=
-    R.hasHimportCoordinator=void 0;var Ji=te(),dd=Y();R.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Pe=new WeakMap,Zi=new WeakSet,ud=(0,dd.Debug)("him\
+    (fe.set(r,t),!1))}});var st=g(P=>{"use strict";Object.defineProperty(P,"__esModule",{value:!0});P.interceptHimportControlCommand=P.isHimportControlCommand=P.isInternalHimportCommand=
+    P.unbindHimportCoordinator=P.setHimportRole=P.interceptHimportPipeline=P.interceptHimportCommand=P.getHimportBinding=P.bindHimportCoordinator=P.cloneHimportFieldsets=
+    P.hasHimportCoordinator=void 0;var Ji=te(),ud=G();P.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,Zi=new WeakSet,fd=(0,ud.Debug)("him\
     port");function Xi(r){return r instanceof Buffer?Buffer.from(r):r}function hn(r){return Buffer.from(r).toString("base64")}function eo(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function fd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function pd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
     h HIMPORT fieldset fields value must be an array");let s=Xi(n.name),i=hn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
     fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return Xi(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}R.cloneHimportFieldsets=fd;var mn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}P.cloneHimportFieldsets=pd;var mn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
     new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:hn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
@@ -2447,62 +2514,62 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!bd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!_d(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
     ensurePrepared(a,s.definition);Promise.resolve(u).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
     let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new Ji.default("h\
     import",["PREPARE",t.name,...t.fields]);Zi.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
-    this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};R.default=
-    mn;function pd(r,e,t){Pe.set(r,{coordinator:e,role:t}),r[R.hasHimportCoordinator]=!0}R.bindHimportCoordinator=pd;function yd(r){return Pe.get(r)}R.getHimportBinding=
-    yd;function hd(r,e,t,n){let s=Pe.get(r);return!s||s.role==="replica"||to(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}R.interceptHimportCommand=hd;function md({
-    owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Pe.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
+    this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};P.default=
+    mn;function yd(r,e,t){Re.set(r,{coordinator:e,role:t}),r[P.hasHimportCoordinator]=!0}P.bindHimportCoordinator=yd;function hd(r){return Re.get(r)}P.getHimportBinding=
+    hd;function md(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||to(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}P.interceptHimportCommand=md;function gd({
+    owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Re.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
-     available for the pipeline")),!0;l=h,s(l)}let u=a.coordinator.prepareCommands(l,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}R.interceptHimportPipeline=
-    md;function gd(r,e){let t=Pe.get(r);t&&(t.role=e)}R.setHimportRole=gd;function Sd(r){let e=Pe.get(r);e&&(e.coordinator.detach(r),Pe.delete(r)),r[R.hasHimportCoordinator]=
-    !1}R.unbindHimportCoordinator=Sd;function to(r){return Zi.has(r)}R.isInternalHimportCommand=to;function ro(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(eo(r.args[0]))}R.isHimportControlCommand=ro;function kd(r,e){if(!ro(e)||r.length===0)return!1;let t=r.map(n=>{let s=new Ji.
+     available for the pipeline")),!0;l=h,s(l)}let u=a.coordinator.prepareCommands(l,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}P.interceptHimportPipeline=
+    gd;function Sd(r,e){let t=Re.get(r);t&&(t.role=e)}P.setHimportRole=Sd;function bd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[P.hasHimportCoordinator]=
+    !1}P.unbindHimportCoordinator=bd;function to(r){return Zi.has(r)}P.isInternalHimportCommand=to;function ro(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(eo(r.args[0]))}P.isHimportControlCommand=ro;function kd(r,e){if(!ro(e)||r.length===0)return!1;let t=r.map(n=>{let s=new Ji.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&ud("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}R.interceptHimportControlCommand=
-    kd;function bd(r){return r.message.toLowerCase().includes("no such fieldset")}});var lo=g(W=>{"use strict";Object.defineProperty(W,"__esModule",{value:!0});W.readyHandler=W.errorHandler=W.closeHandler=W.connectHandler=void 0;var _d=Xe(),wd=te(),
-    Ed=ki(),xe=Y(),Pd=bi(),xd=Qi(),oo=st(),D=(0,xe.Debug)("connection");function no(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&fd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}P.interceptHimportControlCommand=
+    kd;function _d(r){return r.message.toLowerCase().includes("no such fieldset")}});var lo=g(Y=>{"use strict";Object.defineProperty(Y,"__esModule",{value:!0});Y.readyHandler=Y.errorHandler=Y.closeHandler=Y.connectHandler=void 0;var wd=Xe(),Ed=te(),
+    Rd=bi(),xe=G(),xd=ki(),Pd=Qi(),oo=st(),D=(0,xe.Debug)("connection");function no(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
     hello(n),errorHandler:io})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:io});r.condition.select&&e.push({kind:"sele\
     ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(D("set the connection name [%s]",r.options.connectionName),
     e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(D("set the connection to readonly mode"),
     e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(D("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",Pd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    "SETINFO","LIB-VER",xd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
     options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,oo.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
     e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function so(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
     "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&ao(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function Rd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new xd.
+    if(a){a(o.reason);continue}throw o.reason}}}function vd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Pd.
     default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,oo.getHimportBinding)(r)?.coordinator.beginSession(
     r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await so(no(r),r.condition.protocol)}catch(i){if(!n())return;
     if(!ao(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
      support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),D("server rejected RESP3, downgrading connection to \
     RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await so(no(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
-    if(!n())return;if(!r.options.enableReadyCheck)return s()?W.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;W.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}W.connectHandler=Rd;function io(r){let e=r.
+    if(!n())return;if(!r.options.enableReadyCheck)return s()?Y.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
+    connector.check(o)){if(!s())return;Y.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}Y.connectHandler=vd;function io(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
     on 5 and under.`);return}throw r}function ao(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function gn(r){let e=new _d.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function vd(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(gn(n));continue}t++}}function Td(r){
+    LO")}function gn(r){let e=new wd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function Td(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(gn(n));continue}t++}}function Cd(r){
     for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(gn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(gn(t))):e++}}function Cd(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&vd(r.commandQueue),r.offlineQueue.length&&Td(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    e,1),t.reject(gn(t))):e++}}function Ad(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&Td(r.commandQueue),r.offlineQueue.length&&Cd(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
     r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,D("skip reconnecting since the connection\
      is manually closed."),e();if(typeof r.options.retryStrategy!="function")return D("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
     retryStrategy(++r.retryAttempts);if(typeof n!="number")return D("skip reconnecting because `retryStrategy` doesn't return a number"),e();D("reconnect in %sms",n),
     r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
     typeof s=="number"&&(s<0?D("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(D("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Ed.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}W.closeHandler=
-    Cd;function Ad(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}W.errorHandler=Ad;function Od(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return wd.default.
+    nd queue..."),r.flushQueue(new Rd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}Y.closeHandler=
+    Ad;function Od(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}Y.errorHandler=Od;function Md(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Ed.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
     null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
@@ -2511,48 +2578,48 @@ data:
     for(D("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
     t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){D("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}W.readyHandler=Od});var co=g(qt=>{"use strict";Object.defineProperty(qt,"__esModule",{value:!0});qt.DEFAULT_REDIS_OPTIONS=void 0;qt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}Y.readyHandler=Md});var co=g(qt=>{"use strict";Object.defineProperty(qt,"__esModule",{value:!0});qt.DEFAULT_REDIS_OPTIONS=void 0;qt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var bn=g(kn=>{"use strict";Object.defineProperty(kn,"__esModule",{value:!0});var Md=require("stream"),Sn=class extends Md.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var kn=g(bn=>{"use strict";Object.defineProperty(bn,"__esModule",{value:!0});var Id=require("stream"),Sn=class extends Id.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
-    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};kn.default=Sn});var mo=g(A=>{"use strict";Object.defineProperty(A,"__esModule",{value:!0});A.executeWithAutoPipelining=A.getFirstValueInFlattenedArray=A.shouldUseAutoPipelining=
-    A.notAllowedAutoPipelineCommands=A.kCallbacks=A.kExec=void 0;var fo=kt(),Id=mt(),uo=we(),jt=Te();A.kExec=Symbol("exec");A.kCallbacks=Symbol("callbacks");A.notAllowedAutoPipelineCommands=
+    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};bn.default=Sn});var mo=g(A=>{"use strict";Object.defineProperty(A,"__esModule",{value:!0});A.executeWithAutoPipelining=A.getFirstValueInFlattenedArray=A.shouldUseAutoPipelining=
+    A.notAllowedAutoPipelineCommands=A.kCallbacks=A.kExec=void 0;var fo=bt(),Dd=mt(),uo=we(),jt=Te();A.kExec=Symbol("exec");A.kCallbacks=Symbol("callbacks");A.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
     function po(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
     delete(e);let n=t[A.kCallbacks];t[A.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&po(r,e)})}function Dd(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!A.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}A.shouldUseAutoPipelining=Dd;function yo(r){for(let e=0;e<
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&po(r,e)})}function Ld(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!A.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}A.shouldUseAutoPipelining=Ld;function yo(r){for(let e=0;e<
     r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,fo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}A.getFirstValueInFlattenedArray=yo;function Ld(r,e){if((0,jt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,jt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    0)return n[0]}}A.getFirstValueInFlattenedArray=yo;function Nd(r,e){if((0,jt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,jt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
     if(n.length)return t[n[0]]}return yo(e)}function ho(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(fo.noop),(0,uo.default)(
-    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}ho(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Id(`${i}${Ld(
+    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}ho(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Dd(`${i}${Nd(
     t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,jt.exists)(t)&&(0,jt.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
     has(o)){let u=r.pipeline();u[A.kExec]=!1,u[A.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[A.kExec]||(a[A.kExec]=!0,setImmediate(po,r,
     o));let l=new Promise(function(u,f){a[A.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,uo.default)(l,s)}
-    A.executeWithAutoPipelining=ho});var go=g(wn=>{"use strict";Object.defineProperty(wn,"__esModule",{value:!0});var Nd=require("crypto"),Bd=te(),$d=we(),_n=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,Nd.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends Bd.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
+    A.executeWithAutoPipelining=ho});var go=g(wn=>{"use strict";Object.defineProperty(wn,"__esModule",{value:!0});var Bd=require("crypto"),$d=te(),qd=we(),_n=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,Bd.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends $d.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,$d.default)(i.promise,s),e.sendCommand(i)}};wn.default=_n});var xn=g(Pn=>{"use strict";Object.defineProperty(Pn,"__esModule",{value:!0});var qd=Te(),Ut=mo(),jd=te(),Ud=go(),ne=class{constructor(){this.options={},this.scriptsSet=
+    a)}),(0,qd.default)(i.promise,s),e.sendCommand(i)}};wn.default=_n});var xn=g(Rn=>{"use strict";Object.defineProperty(Rn,"__esModule",{value:!0});var jd=Te(),Ut=mo(),Ud=te(),Fd=go(),ne=class{constructor(){this.options={},this.scriptsSet=
     {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return En.slice(0)}createBuiltinCommand(e){return{string:pe(null,e,"utf8"),buffer:pe(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=pe(e,e,"utf8"),this[e+"Buffer"]=pe(e+"Buffer",e,null)}defineCommand(e,t){let n=new Ud.default(t.lua,t.numberOfKeys,this.options.
+    this.addedBuiltinSet.add(e),this[e]=pe(e,e,"utf8"),this[e+"Buffer"]=pe(e+"Buffer",e,null)}defineCommand(e,t){let n=new Fd.default(t.lua,t.numberOfKeys,this.options.
     keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=So(e,e,n,"utf8"),this[e+"Buffer"]=So(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},En=qd.list.filter(r=>r!=="monitor");En.push("sentinel");En.forEach(function(r){ne.prototype[r]=pe(r,r,"utf8"),ne.prototype[r+"Buffer"]=pe(
+    s not implemented')}},En=jd.list.filter(r=>r!=="monitor");En.push("sentinel");En.forEach(function(r){ne.prototype[r]=pe(r,r,"utf8"),ne.prototype[r+"Buffer"]=pe(
     r+"Buffer",r,null)});ne.prototype.call=pe("call","utf8");ne.prototype.callBuffer=pe("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function pe(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
     new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Ut.shouldUseAutoPipelining)(this,r,s)?(0,Ut.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new jd.default(s,n,o,i))}}function So(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    this.sendCommand(new Ud.default(s,n,o,i))}}function So(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
     return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Ut.shouldUseAutoPipelining)(this,r,e)?(0,Ut.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}Pn.default=ne});var Tn=g(vn=>{"use strict";Object.defineProperty(vn,"__esModule",{value:!0});var Rn=mt(),ko=Te(),bo=we(),Fd=require("util"),Hd=te(),Vd=require("buffer"),Gd=Y(),
-    Yd=xn(),Wd=st();function zd(r,e){let t=Rn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Rn(e[s])]!==n)return-1;return t}var ye=class extends Yd.
+    this,s,o,i)}}Rn.default=ne});var Tn=g(vn=>{"use strict";Object.defineProperty(vn,"__esModule",{value:!0});var Pn=mt(),bo=Te(),ko=we(),Hd=require("util"),Wd=te(),Vd=require("buffer"),Gd=G(),
+    Yd=xn(),zd=st();function Kd(r,e){let t=Pn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Pn(e[s])]!==n)return-1;return t}var ye=class extends Yd.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -2560,46 +2627,46 @@ data:
     name==="exec"&&Array.isArray(e[1])){let s=e[1].length;for(let i=0;i<s;i++){if(e[1][i]instanceof Error)continue;let o=this._queue[t-(s-i)];try{e[1][i]=o.transformReply(
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
-    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,ko.exists)(l.name,{caseInsensitive:!0})&&(0,ko.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
+    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,bo.exists)(l.name,{caseInsensitive:!0})&&(0,bo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
     s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,u=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!u&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let L=new Hd.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new Wd.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
     o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
     [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};vn.default=ye;
-    var Kd=ye.prototype.multi;ye.prototype.multi=function(){return this._transactions+=1,Kd.apply(this,arguments)};var _o=ye.prototype.execBuffer;ye.prototype.execBuffer=
-    (0,Fd.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),_o.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");ye.
+    var Qd=ye.prototype.multi;ye.prototype.multi=function(){return this._transactions+=1,Qd.apply(this,arguments)};var _o=ye.prototype.execBuffer;ye.prototype.execBuffer=
+    (0,Hd.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),_o.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");ye.
     prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Gd.noop),r&&!this.nodeifiedPromise&&
-    (this.nodeifiedPromise=!0,(0,bo.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
-    0)return this._transactions-=1,_o.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,bo.default)(this.promise,r)),this._queue.length||this.
-    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&Rn.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=zd(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,Wd.
+    (this.nodeifiedPromise=!0,(0,ko.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
+    0)return this._transactions-=1,_o.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,ko.default)(this.promise,r)),this._queue.length||this.
+    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&Pn.generateMulti(
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=Kd(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,zd.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
     l,u={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
     f.length>=Vd.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),u.destination.redis.
     stream.write(Buffer.concat(l))):u.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    u,n);return t.promise}}});var On=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Qd=[{regex:/^ECHO/i,
+    u,n);return t.promise}}});var On=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Xd=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function Xd(r,e){let t=0;for(let s of Qd)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Xd;var it=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    args:-1}];function Jd(r,e){let t=0;for(let s of Xd)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Jd;var it=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
     nnel"):require("node:diagnostics_channel")}catch{return}})(),Cn=it&&typeof it.tracingChannel=="function",wo=Cn?it.tracingChannel("ioredis:command"):void 0,Eo=Cn?
-    it.tracingChannel("ioredis:batch"):void 0,Po=Cn?it.tracingChannel("ioredis:connect"):void 0;function An(r){return!!r&&r.hasSubscribers!==!1}var xo=()=>{};function Jd(r,e){
-    if(!An(wo))return r();let t=wo.tracePromise(r,e());return t.catch(xo),t}X.traceCommand=Jd;function Zd(r,e){if(!An(Eo))return r();let t=Eo.tracePromise(r,e());return t.
-    catch(xo),t}X.traceBatch=Zd;function eu(r,e){return An(Po)?Po.tracePromise(r,e()):r()}X.traceConnect=eu});var vo=g(Ft=>{"use strict";Object.defineProperty(Ft,"__esModule",{value:!0});Ft.addTransactionSupport=void 0;var Mn=Y(),In=we(),Ro=Tn(),tu=On();function ru(r){r.
-    pipeline=function(n){let s=new Ro.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
-    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Ro.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
+    it.tracingChannel("ioredis:batch"):void 0,Ro=Cn?it.tracingChannel("ioredis:connect"):void 0;function An(r){return!!r&&r.hasSubscribers!==!1}var xo=()=>{};function Zd(r,e){
+    if(!An(wo))return r();let t=wo.tracePromise(r,e());return t.catch(xo),t}X.traceCommand=Zd;function eu(r,e){if(!An(Eo))return r();let t=Eo.tracePromise(r,e());return t.
+    catch(xo),t}X.traceBatch=eu;function tu(r,e){return An(Ro)?Ro.tracePromise(r,e()):r()}X.traceConnect=tu});var vo=g(Ft=>{"use strict";Object.defineProperty(Ft,"__esModule",{value:!0});Ft.addTransactionSupport=void 0;var Mn=G(),In=we(),Po=Tn(),ru=On();function nu(r){r.
+    pipeline=function(n){let s=new Po.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
+    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Po.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
     isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Mn.noop),(0,In.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
     L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
     it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Mn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,tu.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,In.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    _buildBatchContext"in this.redis?(0,ru.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,In.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,In.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Mn.wrapMultiResult)(s)),s}),n)}}Ft.addTransactionSupport=ru});var To=g(Dn=>{"use strict";Object.defineProperty(Dn,"__esModule",{value:!0});function nu(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Dn.default=nu});var Ao=g((jp,Co)=>{"use strict";function C(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    isArray(s)&&(s=(0,Mn.wrapMultiResult)(s)),s}),n)}}Ft.addTransactionSupport=nu});var To=g(Dn=>{"use strict";Object.defineProperty(Dn,"__esModule",{value:!0});function su(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Dn.default=su});var Ao=g((Up,Co)=>{"use strict";function C(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}C.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};C.prototype.get=function(e){return this.peekAt(e)};C.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};C.prototype.
     peekFront=function(){return this.peek()};C.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(C.prototype,"length",{get:function(){return this.
@@ -2633,13 +2700,13 @@ data:
     _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};C.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};C.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};C.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Co.exports=C});var Ke=g(Bn=>{"use strict";var Io;Object.defineProperty(Bn,"__esModule",{value:!0});var Oo=Te(),Do=require("events"),Ln=we(),su=lr(),Se=te(),iu=di(),ou=Et(),he=lo(),
-    Lo=co(),au=bn(),lu=vo(),se=Y(),Nn=On(),cu=To(),du=xn(),me=kt(),$e=st(),uu=st(),Mo=Ao(),ge=(0,se.Debug)("redis"),ke=class r extends du.default{static createClient(...e){
+    1};C.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Co.exports=C});var Ke=g(Bn=>{"use strict";var Io;Object.defineProperty(Bn,"__esModule",{value:!0});var Oo=Te(),Do=require("events"),Ln=we(),iu=lr(),Se=te(),ou=di(),au=Et(),he=lo(),
+    Lo=co(),lu=kn(),cu=vo(),se=G(),Nn=On(),du=To(),uu=xn(),me=bt(),$e=st(),fu=st(),Mo=Ao(),ge=(0,se.Debug)("redis"),be=class r extends uu.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
     manuallyClosing=!1,this[Io]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Do.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,uu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,$e.bindHimportCoordinator)(this,new $e.default(this.options.
+    (0,fu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,$e.bindHimportCoordinator)(this,new $e.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new ou.default(this.options);s.emitter=this,this.connector=s}else this.connector=new iu.StandaloneConnector(this.options);this.options.
+    options.sentinels){let s=new au.default(this.options);s.emitter=this,this.connector=s}else this.connector=new ou.StandaloneConnector(this.options);this.options.
     scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(me.
     noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Nn.traceConnect)(()=>this._connect(),
     ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Ln.default)(t,e)}_connect(){
@@ -2698,7 +2765,7 @@ data:
     "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,me.defaults)(t,{tls:!0}),(0,me.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
     only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){ge.enabled&&ge("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new au.default({objectMode:!0,key:t,redis:this,
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new lu.default({objectMode:!0,key:t,redis:this,
     command:e,...n})}flushQueue(e,t){t=(0,me.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
@@ -2706,182 +2773,182 @@ data:
     "string")return e(null,s);let i={},o=s.split(`\r
     `);for(let a=0;a<o.length;++a){let[l,...u]=o[a].split(":"),f=u.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;ge("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(me.noop)}};Io=$e.hasHimportCoordinator;ke.Cluster=su.default;ke.Command=Se.default;ke.defaultOptions=Lo.DEFAULT_REDIS_OPTIONS;
-    (0,cu.default)(ke,Do.EventEmitter);(0,lu.addTransactionSupport)(ke.prototype);Bn.default=ke});var $o=g((v,Bo)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
-    v.Pipeline=v.ScanStream=v.Command=v.Cluster=v.Redis=v.default=void 0;v=Bo.exports=Ke().default;var fu=Ke();Object.defineProperty(v,"default",{enumerable:!0,get:function(){
-    return fu.default}});var pu=Ke();Object.defineProperty(v,"Redis",{enumerable:!0,get:function(){return pu.default}});var yu=lr();Object.defineProperty(v,"Cluster",
-    {enumerable:!0,get:function(){return yu.default}});var hu=te();Object.defineProperty(v,"Command",{enumerable:!0,get:function(){return hu.default}});var mu=bn();
-    Object.defineProperty(v,"ScanStream",{enumerable:!0,get:function(){return mu.default}});var gu=Tn();Object.defineProperty(v,"Pipeline",{enumerable:!0,get:function(){
-    return gu.default}});var Su=_t();Object.defineProperty(v,"AbstractConnector",{enumerable:!0,get:function(){return Su.default}});var No=Et();Object.defineProperty(
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(me.noop)}};Io=$e.hasHimportCoordinator;be.Cluster=iu.default;be.Command=Se.default;be.defaultOptions=Lo.DEFAULT_REDIS_OPTIONS;
+    (0,du.default)(be,Do.EventEmitter);(0,cu.addTransactionSupport)(be.prototype);Bn.default=be});var $o=g((v,Bo)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
+    v.Pipeline=v.ScanStream=v.Command=v.Cluster=v.Redis=v.default=void 0;v=Bo.exports=Ke().default;var pu=Ke();Object.defineProperty(v,"default",{enumerable:!0,get:function(){
+    return pu.default}});var yu=Ke();Object.defineProperty(v,"Redis",{enumerable:!0,get:function(){return yu.default}});var hu=lr();Object.defineProperty(v,"Cluster",
+    {enumerable:!0,get:function(){return hu.default}});var mu=te();Object.defineProperty(v,"Command",{enumerable:!0,get:function(){return mu.default}});var gu=kn();
+    Object.defineProperty(v,"ScanStream",{enumerable:!0,get:function(){return gu.default}});var Su=Tn();Object.defineProperty(v,"Pipeline",{enumerable:!0,get:function(){
+    return Su.default}});var bu=_t();Object.defineProperty(v,"AbstractConnector",{enumerable:!0,get:function(){return bu.default}});var No=Et();Object.defineProperty(
     v,"SentinelConnector",{enumerable:!0,get:function(){return No.default}});Object.defineProperty(v,"SentinelIterator",{enumerable:!0,get:function(){return No.SentinelIterator}});
     v.ReplyError=Xe().ReplyError;Object.defineProperty(v,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
     be used.")}});function ku(r,e){console.log(r?"Error: "+r:"Reply: "+e)}v.print=ku});function ds(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}var fs=require("node:fs"),ps=require("node:net");var Cl={downAfter:ve("DOWN_AFTER_MS",1,100),failoverTimeout:ve("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Al("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ve("\
+    `)}}var fs=require("node:fs"),ps=require("node:net");var Al={downAfter:ve("DOWN_AFTER_MS",1,100),failoverTimeout:ve("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Ol("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ve("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:ve("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:ve("MAX_LAG",1e3),strict:ft("FENCE"),holdsReplies:ft("HOLDS_REPLIES"),syncsWrites:ft("SYNCS_WRITES"),detectNodeLoss:ft("DETECT_NODE_LOSS"),grace:ve("GRAC\
     E",1e3,1)};function ve(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function ft(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(r,["yes","no"])==="yes"}}function Al(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Af=Object.keys(Cl);function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{
-    host:n,port:s}:void 0}function _({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var Ve=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function ys(r,e){let t=new tr(r),n=e(t);if(t.problems.
-    length>0)throw new Ve(t.problems);return n}function hs(r){return(0,fs.readFileSync)(r,"utf8").replace(/\n+$/,"")}var tr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
+    oneOf(r,["yes","no"])==="yes"}}function Ol(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Of=Object.keys(Al);function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{
+    host:n,port:s}:void 0}function _({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function ys(r,e){let t=new tr(r),n=e(t);if(t.problems.
+    length>0)throw new We(t.problems);return n}function hs(r){return(0,fs.readFileSync)(r,"utf8").replace(/\n+$/,"")}var tr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
     "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>er(s).length>
-    0&&er(s).every(Ol),n=er(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    0&&er(s).every(Ml),n=er(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
     osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>K(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function er(r){return r.split(" ").filter(e=>e!=="")}function Ol(r){return(0,ps.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
-    test(r)}var w=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},P=class extends Error{};
+    "but is not set":`got '${s}'`}`),"")}};function er(r){return r.split(" ").filter(e=>e!=="")}function Ml(r){return(0,ps.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    test(r)}var w=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},R=class extends Error{};
     function M(r){return r.length===0?"none":r.join(", ")}async function $(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
-    value!==void 0?[o.value]:[]);if(s.length>0)throw new w(M(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[T(o.reason)]:[]);if(i.length>0)throw new P(
-    M(i))}function T(r){return r instanceof Error?r.message:String(r)}var ms="/switchover";var I=3e3,rr=2e3,_e=500,gs=2e3,Ss=15e3,yt=6e4,ks=300,nr=7,bs={switchover:60,observe:300},_s={min:10,max:600},sr={default:4,max:8},ws=50,Es=200,Ps=6e4,G={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},qf=G.promotable+G.flowing+4e4+2*G.readBack;var Ml=["verify","switchover","observe"];function Rs(r){let e={MODE:"verify",READY_TIMEOUT:`${ks}`};return ys({...e,...r},t=>{let n=t.oneOf("MODE",Ml),s=xs(t,"P\
+    value!==void 0?[o.value]:[]);if(s.length>0)throw new w(M(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[T(o.reason)]:[]);if(i.length>0)throw new R(
+    M(i))}function T(r){return r instanceof Error?r.message:String(r)}var ms="/switchover";var I=3e3,rr=2e3,_e=500,gs=2e3,Ss=15e3,yt=6e4,bs=300,nr=7,ks={switchover:60,observe:300},_s={min:10,max:600},sr={default:4,max:8},ws=50,Es=200,Rs=6e4,V={promotable:15e3,
+    flowing:1e4,steady:1e3,readBack:3e4},jf=V.promotable+V.flowing+4e4+2*V.readBack;var Il=["verify","switchover","observe"];function Ps(r){let e={MODE:"verify",READY_TIMEOUT:`${bs}`};return ys({...e,...r},t=>{let n=t.oneOf("MODE",Il),s=xs(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
-    , digits, '.', '-', '_'"),sentinels:Il(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Dl(t),servers:t.number("EXPECTED_SERVER\
+    , digits, '.', '-', '_'"),sentinels:Dl(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Ll(t),servers:t.number("EXPECTED_SERVER\
     S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),user:t.optional("USER_NA\
-    ME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?xs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?Bl(t):void 0,externalHost:t.optional(
-    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("AGENTS")?Ll(t):void 0,drill:n==="switchover"||n==="observe"?Nl(t,n):void 0}})}
-    function Il(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(_)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
-    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Dl(r){return["sentinel","master","read"].
-    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function Ll(r){return{agents:r.addresses("AGEN\
-    TS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function Nl(r,e){let{min:t,max:n}=_s;return{mode:e,limitSeconds:r.has("DRILL_LIMIT")?r.number(
-    "DRILL_LIMIT",t,n):bs[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,sr.max):sr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}function Bl(r){
+    ME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?xs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?$l(t):void 0,externalHost:t.optional(
+    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("AGENTS")?Nl(t):void 0,drill:n==="switchover"||n==="observe"?Bl(t,n):void 0}})}
+    function Dl(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(_)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
+    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Ll(r){return["sentinel","master","read"].
+    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function Nl(r){return{agents:r.addresses("AGEN\
+    TS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function Bl(r,e){let{min:t,max:n}=_s;return{mode:e,limitSeconds:r.has("DRILL_LIMIT")?r.number(
+    "DRILL_LIMIT",t,n):ks[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,sr.max):sr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}function $l(r){
     let e=t=>vs(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function xs(r,e){let t=r.passwordFile(e),n=vs(r,e,t);return n===
     ""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function vs(r,e,t){try{return t?hs(t):void 0}catch(n){r.problems.
-    push(`'${t}' (${e}) cannot be read: ${T(n)}. Mount the Secret at that path`);return}}var Ts={healthy:0,unhealthy:1,unknown:2},$l={healthy:"ok   ",unhealthy:"FAIL ",unknown:"?    "};function Cs(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,
-    o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return`${$l[t]} ${e.padEnd(Ms)} ${t==="unknown"?`unknown: ${o}`:o}`}function As(r,e="readiness"){return`\
-    wait  ${e.padEnd(Ms)} ${r}`}function Os(r){let e=t=>r.some(n=>n.verdict===t);return e("unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Ms=14;var Ge=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    push(`'${t}' (${e}) cannot be read: ${T(n)}. Mount the Secret at that path`);return}}var Ts={healthy:0,unhealthy:1,unknown:2},ql={healthy:"ok   ",unhealthy:"FAIL ",unknown:"?    "};function Cs(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,
+    o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return`${ql[t]} ${e.padEnd(Ms)} ${t==="unknown"?`unknown: ${o}`:o}`}function As(r,e="readiness"){return`\
+    wait  ${e.padEnd(Ms)} ${r}`}function Os(r){let e=t=>r.some(n=>n.verdict===t);return e("unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Ms=14;var Ve=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};function Z(r,e,t){let n;return new Promise((s,i)=>{let o=setTimeout(()=>s(void 0),Math.max(0,r)),a=()=>i(t?.reason);
-    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var ct=Tl($o(),1);var jo=require("node:net"),Uo=require("node:tls");function Fo({user:r,password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Ho(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(r)}var bu=1e4,qo=Buffer.allocUnsafe(64*1024);function Ht({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:qo,callback:a=>(n?.(qo.subarray(0,
-    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:bu};return t?(0,Uo.connect)({...o,...t}):(0,jo.connect)(o)}var _u=["ECONNRESET","ECONNABORTED","EPIPE"],wu=[
-    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Eu=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Vo(r,e){if(r instanceof AggregateError)return Pu(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    _u.includes(t)?{kind:"refused",message:n}:Eu.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function Pu(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!wu.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:t}}function V(r){return Array.isArray(r)}function Go(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var ct=Cl($o(),1);var jo=require("node:net"),Uo=require("node:tls");function Fo({user:r,password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Ho(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(r)}var _u=1e4,qo=Buffer.allocUnsafe(64*1024);function Ht({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:qo,callback:a=>(n?.(qo.subarray(0,
+    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:_u};return t?(0,Uo.connect)({...o,...t}):(0,jo.connect)(o)}var wu=["ECONNRESET","ECONNABORTED","EPIPE"],Eu=[
+    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Ru=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Wo(r,e){if(r instanceof AggregateError)return xu(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    wu.includes(t)?{kind:"refused",message:n}:Ru.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function xu(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!Eu.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:t}}function W(r){return Array.isArray(r)}function Vo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function qe(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var $n={replyBytes:67108864,lineBytes:65536,depth:16},F=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Yo=32,xu=64*1024,Ru={"+":r=>r,"-":r=>({
-    error:r}),":":Cu,"(":r=>r,",":Au,"#":r=>r==="t"?1:0,_:()=>null},vu=["$","!","="],Tu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Wo=13,zo=10,Vt=class{constructor(e,t=$n,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(r.afterMs)} ms`}var $n={replyBytes:67108864,lineBytes:65536,depth:16},F=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Go=32,Pu=64*1024,vu={"+":r=>r,"-":r=>({
+    error:r}),":":Au,"(":r=>r,",":Ou,"#":r=>r==="t"?1:0,_:()=>null},Tu=["$","!","="],Cu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Yo=13,zo=10,Wt=class{constructor(e,t=$n,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
     zo,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new F(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==Wo)throw new F("a line does not end in CR LF");let l=String.
+    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==Yo)throw new F("a line does not end in CR LF");let l=String.
     fromCharCode(i[o]),u=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,u),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==Wo||a[l+s+1]!==zo)throw new F("a bulk \
+    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==Yo||a[l+s+1]!==zo)throw new F("a bulk \
     string is longer than its declared length");let u=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:u}:n==="="?u.slice(
-    4):u),i}parseLine(e,t){let n=Ru[e]?.(t),s=Tu[e];if(n!==void 0)this.add(n);else if(vu.includes(e))this.startBulk(e,Ko(t));else if(s)this.startList(s.kind,s.per*Ko(
+    4):u),i}parseLine(e,t){let n=vu[e]?.(t),s=Cu[e];if(n!==void 0)this.add(n);else if(Tu.includes(e))this.startBulk(e,Ko(t));else if(s)this.startList(s.kind,s.per*Ko(
     t));else throw new F(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new F(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new F(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new F("a push message inside a reply");t<0?this.add(null):(this.count(Yo),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Yo),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+     deep`);if(e==="push"&&this.open.length>0)throw new F("a push message inside a reply");t<0?this.add(null):(this.count(Go),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Go),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new F(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>xu&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Cu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new F(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Au(r){
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Pu&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Au(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new F(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Ou(r){
     return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function Ko(r){if(!/^(-1|\d{1,15})$/.test(r))throw new F(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var Qo=["subscribe","psubscribe","ssubscribe"],Ou=["message","pmessage","smessage"],Mu=["CLIENT","REPLY","SKIP"],Iu=1e3,Du=1e4,ie=class r{constructor(e,t){this.
-    endpoint=e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Vt((n,s)=>this.receive(
-    n,s),t.limits??$n),this.socket=Ht(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Vo(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var Qo=["subscribe","psubscribe","ssubscribe"],Mu=["message","pmessage","smessage"],Iu=["CLIENT","REPLY","SKIP"],Du=1e3,Lu=1e4,ie=class r{constructor(e,t){this.
+    endpoint=e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Wt((n,s)=>this.receive(
+    n,s),t.limits??$n),this.socket=Ht(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Wo(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){
     return new r(e,t)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.resolve(this.ended);
-    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Du)){let i=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:i,message:`${this.
-    pending.length} commands without a reply`})}return n&&(this.outbox+=jn(Mu)+jn(n)),new Promise(i=>this.enqueue(e,i,t))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:t=Iu}=this.endpoint,n=Fo(this.endpoint);this.connectTimer=new Ge(t,()=>{this.readyAt===
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Lu)){let i=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:i,message:`${this.
+    pending.length} commands without a reply`})}return n&&(this.outbox+=jn(Iu)+jn(n)),new Promise(i=>this.enqueue(e,i,t))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:t=Du}=this.endpoint,n=Fo(this.endpoint);this.connectTimer=new Ve(t,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Ho(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
     let s=performance.now(),i=Qo.includes((e[0]??"").toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>qn(o,{kind:"silent",
-    afterMs:performance.now()-s});o.timer=new Ge(n,a)}this.pending.push(o),this.outbox+=jn(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    afterMs:performance.now()-s});o.timer=new Ve(n,a)}this.pending.push(o),this.outbox+=jn(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
-    e)}catch(t){if(!(t instanceof F))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.ended)return;let n=V(e)?e[0]:void 0,[s]=this.pending;
-    if(s&&s.confirmations>0&&Qo.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(V(e)&&(t||this.subscribed&&Ou.includes(
-    String(n)))){this.options.onPush?.(e);return}let i=Lu(e),o=this.pending.shift();o?qn(o,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malform\
+    e)}catch(t){if(!(t instanceof F))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.ended)return;let n=W(e)?e[0]:void 0,[s]=this.pending;
+    if(s&&s.confirmations>0&&Qo.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(W(e)&&(t||this.subscribed&&Mu.includes(
+    String(n)))){this.options.onPush?.(e);return}let i=Nu(e),o=this.pending.shift();o?qn(o,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let t of this.pending.splice(
     0))qn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Xo(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=ie.open({...r,connectTimeoutMs:s},
-    {limits:n}),o=await i.send(e,t);return i.close(),o}function qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Lu(r){return typeof r!=
-    "object"||r===null||V(r)?{kind:"reply",reply:r}:{kind:Go(r.error),message:r.error}}function jn(r){return`*${r.length}\r
+    {limits:n}),o=await i.send(e,t);return i.close(),o}function qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Nu(r){return typeof r!=
+    "object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:Vo(r.error),message:r.error}}function jn(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var be=class extends Error{},je=class extends Error{},N=class r{constructor(e,t){this.client=e;this.address=t}client;address;static to(e,{user:t,password:n,tls:s}={}){
+    `).join("")}`}var ke=class extends Error{},je=class extends Error{},N=class r{constructor(e,t){this.client=e;this.address=t}client;address;static to(e,{user:t,password:n,tls:s}={}){
     let i=ie.open({...e,user:t,password:n,tls:s,connectTimeoutMs:I});return new r(i,_(e))}send(e){return this.client.send(e,I)}async call(e,...t){return ot(await this.
     send([e,...t.map(String)]),this.address)}async errorOf(...e){let t=await this.send(e);if(t.kind==="reply")return;let n=Ue(t,this.address);if(Un(n))return n.message;
-    throw n}close(){this.client.close()}};function ot(r,e){if(r.kind==="reply")return r.reply;throw Ue(r,e)}function Ue(r,e){switch(r.kind){case"silent":return new be(
-    `${e}: ${at(r.message)}`);case"refused":case"untrusted":return new be(`${e}: ${r.message}`);default:return new je(r.message)}}function at(r){return r??`no reply\
+    throw n}close(){this.client.close()}};function ot(r,e){if(r.kind==="reply")return r.reply;throw Ue(r,e)}function Ue(r,e){switch(r.kind){case"silent":return new ke(
+    `${e}: ${at(r.message)}`);case"refused":case"untrusted":return new ke(`${e}: ${r.message}`);default:return new je(r.message)}}function at(r){return r??`no reply\
      within ${I/1e3} s`}async function B(r,e){try{return await e(r)}finally{r.close()}}function Un(r){return r instanceof je}var Fn=50,Hn=1e3;function Jo(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:u})=>({
     host:l,port:u})),name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},
     failoverDetector:!0}}var lt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new ct.Redis({...Jo(e),lazyConnect:!0,
     retryStrategy:null,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:I,commandTimeout:I,sentinelCommandTimeout:I,sentinelRetryStrategy:()=>null,
     sentinelReconnectStrategy:()=>null}),this.redis.on("error",t=>{this.lastError=t})}async call(e,...t){try{return this.redis.status==="wait"&&await this.connect(),
     await this.redis.call(e,...t)}catch(n){throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(
-    2*I,e))throw new Error("connecting timed out")}explained(e){let n=!Yt(e)&&/Connection is closed|max retries per request/.test(T(e))?this.lastError??e:e;if(Yt(n))
-    return new je(n.message);let s=/timed? ?out/i.test(T(n))?at():T(n);return new be(`${this.address}: ${s}`)}},Gt=class{redis;lastError="none";closed=!1;constructor(e){
+    2*I,e))throw new Error("connecting timed out")}explained(e){let n=!Gt(e)&&/Connection is closed|max retries per request/.test(T(e))?this.lastError??e:e;if(Gt(n))
+    return new je(n.message);let s=/timed? ?out/i.test(T(n))?at():T(n);return new ke(`${this.address}: ${s}`)}},Vt=class{redis;lastError="none";closed=!1;constructor(e){
     this.redis=new ct.Redis({...Jo(e),connectTimeout:Hn,sentinelCommandTimeout:Hn,commandTimeout:Hn,disconnectTimeout:200,retryStrategy:()=>Fn,sentinelRetryStrategy:()=>Fn,
     sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READON\
     LY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=T(n)});this.redis.on("end",()=>setTimeout(()=>this.reopen(),Fn))}get open(){return this.
-    redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.closed||this.redis.connect().catch(()=>{})}};function Yt(r){return r instanceof
-    ct.ReplyError}var Zo=require("node:timers/promises");async function ea(r,e,t){let n=async s=>{for(;;){let i=await Nu(s,r).catch(T);if(i===void 0||Date.now()>=e)return i;await(0,Zo.setTimeout)(_e,void 0,{signal:t})}};
+    redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.closed||this.redis.connect().catch(()=>{})}};function Gt(r){return r instanceof
+    ct.ReplyError}var Zo=require("node:timers/promises");async function ea(r,e,t){let n=async s=>{for(;;){let i=await Bu(s,r).catch(T);if(i===void 0||Date.now()>=e)return i;await(0,Zo.setTimeout)(_e,void 0,{signal:t})}};
     return await $(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${M(r.services.map(({address:s})=>_(s)))}`}function Nu({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
+    tworkPolicy`}),`replies through ${M(r.services.map(({address:s})=>_(s)))}`}function Bu({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
     t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return B(N.to(r,o),async a=>{let[l]=await a.call("ROLE");return(e==="read"?l==="slave"||
-    l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var oa=require("node:tls");var na=require("node:dns/promises");function Wt(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function zt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=Bu(n);e.push({host:s.get("ip")??"",port:Vn(s,"port",0),state:s.get("state")??"",
-    offset:Vn(s,"offset",0),lagMs:$u(s,"lag")})}return e}function Bu(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Vn(r,e,t){let n=Number(r.get(e)??
-    Number.NaN);return Number.isNaN(n)?t:n}function $u(r,e){let t=Vn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function qu(r){let e=Gn(r),t=n=>Number(e.get(n)??-1);return{master:Yn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
+    l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var oa=require("node:tls");var na=require("node:dns/promises");function Yt(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function zt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=$u(n);e.push({host:s.get("ip")??"",port:Wn(s,"port",0),state:s.get("state")??"",
+    offset:Wn(s,"offset",0),lagMs:qu(s,"lag")})}return e}function $u(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Wn(r,e,t){let n=Number(r.get(e)??
+    Number.NaN);return Number.isNaN(n)?t:n}function qu(r,e){let t=Wn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function ju(r){let e=Vn(r),t=n=>Number(e.get(n)??-1);return{master:Gn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),pingPendingMs:t(
-    "last-ping-sent")}}function ju(r){return V(r)?r.map(e=>Yn(Gn(e))):[]}function Uu(r){return(V(r)?r.map(Gn):[]).map(t=>({...Yn(t),priority:Number(t.get("slave-pri\
+    "last-ping-sent")}}function Uu(r){return W(r)?r.map(e=>Gn(Vn(e))):[]}function Fu(r){return(W(r)?r.map(Vn):[]).map(t=>({...Gn(t),priority:Number(t.get("slave-pri\
     ority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?",""),...t.get("role-reported")==="master"&&{reportedMaster:!0}}))}
-    function Kt(r){if(!V(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function Qt(r,e,t){let n=u=>r.send(
+    function Kt(r){if(!W(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function Qt(r,e,t){let n=u=>r.send(
     ["SENTINEL",u,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let u of s){if(u.kind!=="reply")return u;i.push(u.reply)}let[o=[],a=[],
-    l=[]]=i;return{...qu(o),replicas:Uu(a),otherSentinels:ju(l)}}function Gn(r){let e=new Map;if(V(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));
-    return e}function Yn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}async function oe(r){let e=await Promise.all(r.sentinels.map(n=>ra(n,{...r,password:r.sentinelPassword},s=>Hu(s,r.masterName)))),t=await Promise.all(sa({sentinels:e}).
-    map(n=>ra(n,r,Vu)));return{sentinels:e,servers:await Fu(t)}}async function Fu(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    l=[]]=i;return{...ju(o),replicas:Fu(a),otherSentinels:Uu(l)}}function Vn(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));
+    return e}function Gn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}async function oe(r){let e=await Promise.all(r.sentinels.map(n=>ra(n,{...r,password:r.sentinelPassword},s=>Wu(s,r.masterName)))),t=await Promise.all(sa({sentinels:e}).
+    map(n=>ra(n,r,Vu)));return{sentinels:e,servers:await Hu(t)}}async function Hu(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
     if(!r.some(t))return[...r];let n=await Promise.all(e.map(ta));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await ta(s.view.follows));
     return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ta(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,na.lookup)(e).catch(()=>({address:e}));
-    return _({host:n,port:t})}function O({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=sa(r);if(e.length===0)throw new P(
+    return _({host:n,port:t})}function O({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=sa(r);if(e.length===0)throw new R(
     "the Sentinels no longer report any server addresses");return e}function sa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(_)??[]);return[...new Set([
     ...O(r),...e])].map(K).filter(n=>n!==void 0)}async function ra(r,e,t){let n=_(r);try{return{address:n,view:await B(N.to(r,e),t)}}catch(s){return{address:n,failure:T(
-    s).replace(`${n}: `,"")}}}async function Hu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),Qt(
+    s).replace(`${n}: `,"")}}}async function Wu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),Qt(
     r,e,I),t("CKQUORUM",e)]),a=Kt(ot(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Ue(i,r.address);return{...i,
     id:String(ot(n,r.address)),named:_(a),ckquorumReply:o.kind==="error"?o.message:String(ot(o,r.address))}}async function Vu(r){let[e,t]=await Promise.all([r.call(
-    "ROLE"),r.call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Wt(String(t)),u=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?_({host:s,
+    "ROLE"),r.call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Yt(String(t)),u=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?_({host:s,
     port:i}):"",link:a?o:"",online:zt(l).filter(({state:f})=>n==="master"&&f==="online").map(_),goodReplicas:u===void 0?void 0:Number(u)}}function ae({flags:r}){let e=[
     "s_down","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var Gu=864e5;async function aa({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await $(t,async a=>{let l=await Yu(
     a,e);n.push(l);let u=Date.parse(l.valid_to);s=Math.min(s,u);let f=(u-Date.now())/Gu;return f<nr?`the certificate of ${_(a)} expires in ${f.toFixed(1)} days, on ${ia(
     u)}`:void 0},{expected:`certificates that are valid for at least ${nr} more days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certific\
     ate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,oa.checkServerIdentity)(o,a)))throw new w(`a certificate does not include ${o}`,"the host of 'access.ex\
     ternal' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.length} servers and Sentinels; the earliest expiry is on ${ia(
-    s)}`}function Yu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ht({host:r,port:e,tls:t}),o=a=>s(new be(`${_({host:r,port:e})}: ${a}`));i.setTimeout(
+    s)}`}function Yu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ht({host:r,port:e,tls:t}),o=a=>s(new ke(`${_({host:r,port:e})}: ${a}`));i.setTimeout(
     I,()=>i.destroy(new Error(at()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),
-    i.destroy()})})}function ia(r){return new Date(r).toISOString().slice(0,10)}var ca="contract",la="written by the verification";async function da({client:r}){let e=Date.now();await r.call("PING");let t=Date.now(),n=await r.call("PING");return Re(
-    "PING",n,"PONG"),`PONG in ${Date.now()-t} ms (found and connected in ${t-e} ms)`}async function ua({client:r,keys:e}){return Re("GET of a key that was never set",
-    await r.call("GET",e.name("missing")),null),"a missing key returns null"}async function fa({client:r,keys:e}){let t=e.toWrite(ca);return Re("SET",await r.call("\
-    SET",t,la),"OK"),Re("GET of the key just set",await r.call("GET",t),la),Re("TTL of a key set without expiry",await r.call("TTL",t),-1),"GET returns the value, a\
-    nd the key has no TTL"}async function pa({client:r,keys:e}){let t=e.toWrite(ca);return Re("DEL of the test key",await r.call("DEL",t),1),Re("GET of the key just\
-     deleted",await r.call("GET",t),null),"a deleted key returns null"}function Re(r,e,t){if(e!==t)throw new w(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),
-    "check for a renamed command, or for another client that writes the same keys")}var ya=8379;var Wn=6380,zn=6381;var Wu="127.0.2.";function ha(r){return r.replace(/^::ffff:/,"").startsWith(Wu)}var ma="backup";var ga=20;async function ka({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r;return await $(t,n=>B(N.to(n,e),async s=>{let i=await Qt(s,r.
-    masterName,I);if("kind"in i)throw Ue(i,s.address);let o=[...i.master.port===Wn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==zn)];return o.length===0?void 0:
-    `${s.address} returns ${M(o.map(_))}`}),{expected:`port ${Wn} for the master and ${zn} for replicas`,fix:"wait until the rolling update to the durable profile h\
-    as replaced every pod"}),`all ${t.length} Sentinels send clients to the relay`}async function ba({client:r,survey:e,settings:t}){let n=K(O(await e())[0]??"");if(!n)
-    throw new P("no Sentinel returns a master");return await B(N.to(n,t),async s=>{for(let i=0;i<ga;i++){let o=Number((await Sa(r)).get("master_repl_offset")),a=zt(
+    i.destroy()})})}function ia(r){return new Date(r).toISOString().slice(0,10)}var ca="contract",la="written by the verification";async function da({client:r}){let e=Date.now();await r.call("PING");let t=Date.now(),n=await r.call("PING");return Pe(
+    "PING",n,"PONG"),`PONG in ${Date.now()-t} ms (found and connected in ${t-e} ms)`}async function ua({client:r,keys:e}){return Pe("GET of a key that was never set",
+    await r.call("GET",e.name("missing")),null),"a missing key returns null"}async function fa({client:r,keys:e}){let t=e.toWrite(ca);return Pe("SET",await r.call("\
+    SET",t,la),"OK"),Pe("GET of the key just set",await r.call("GET",t),la),Pe("TTL of a key set without expiry",await r.call("TTL",t),-1),"GET returns the value, a\
+    nd the key has no TTL"}async function pa({client:r,keys:e}){let t=e.toWrite(ca);return Pe("DEL of the test key",await r.call("DEL",t),1),Pe("GET of the key just\
+     deleted",await r.call("GET",t),null),"a deleted key returns null"}function Pe(r,e,t){if(e!==t)throw new w(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),
+    "check for a renamed command, or for another client that writes the same keys")}var ya=8379;var Yn=6380,zn=6381;var zu="127.0.2.";function ha(r){return r.replace(/^::ffff:/,"").startsWith(zu)}var ma="backup";var ga=20;async function ba({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r;return await $(t,n=>B(N.to(n,e),async s=>{let i=await Qt(s,r.
+    masterName,I);if("kind"in i)throw Ue(i,s.address);let o=[...i.master.port===Yn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==zn)];return o.length===0?void 0:
+    `${s.address} returns ${M(o.map(_))}`}),{expected:`port ${Yn} for the master and ${zn} for replicas`,fix:"wait until the rolling update to the durable profile h\
+    as replaced every pod"}),`all ${t.length} Sentinels send clients to the relay`}async function ka({client:r,survey:e,settings:t}){let n=K(O(await e())[0]??"");if(!n)
+    throw new R("no Sentinel returns a master");return await B(N.to(n,t),async s=>{for(let i=0;i<ga;i++){let o=Number((await Sa(r)).get("master_repl_offset")),a=zt(
     await Sa(s)).filter(l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new w(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,
     "check that the master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ga} test reads returned only after ${t.minReplicas}\
-     of the replicas had confirmed the data`}async function _a({survey:r,settings:e}){return await $(J(await r()),t=>B(N.to(t,e),async n=>{let s=zu(String(await n.call(
+     of the replicas had confirmed the data`}async function _a({survey:r,settings:e}){return await $(J(await r()),t=>B(N.to(t,e),async n=>{let s=Ku(String(await n.call(
     "CLIENT","LIST")));return s.length===0?void 0:`${M(s)} connected directly to ${n.address}`}),{expected:"every application to connect through the relay",fix:"if \
     these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"}),"no application is connected directly to\
-     a server"}function zu(r){let e=r.split(`
+     a server"}function Ku(r){let e=r.split(`
     `).filter(n=>n!=="").map(n=>Object.fromEntries(n.split(" ").map(s=>s.split("=",2)))).map(({addr:n="",name:s="",flags:i="",user:o="",cmd:a=""})=>({host:K(n)?.host??
     n,isOwn:/^(agent|sentinel)-/.test(s)||/[MS]/.test(i)||["mover",ma].includes(o)||a==="client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);
-    return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ha(n))}async function Sa(r){return Wt(String(await r.call("INFO","replication")))}var wa=require("node:crypto");async function Ea(r){let{withPassword:e,withoutPassword:t}=await xa(r);return await $(e,n=>Kn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ha(n))}async function Sa(r){return Yt(String(await r.call("INFO","replication")))}var wa=require("node:crypto");async function Ea(r){let{withPassword:e,withoutPassword:t}=await xa(r);return await $(e,n=>Kn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
     restart that pod to restore its password, and find the client that removed it"}),await $(t,n=>Kn(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
-    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Ra(e,t)}async function Pa(r){let{withPassword:e,withoutPassword:t}=await xa(
+    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Pa(e,t)}async function Ra(r){let{withPassword:e,withoutPassword:t}=await xa(
     r),n=(0,wa.randomBytes)(16).toString("hex");return await $(e,s=>Kn(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
-     if ACL LIST shows 'nopass' for its default user"}),Ra(e,t)}async function xa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,i=J(await r()),
-    o=(l,u)=>l===void 0?[]:u,a=(l,u)=>l===void 0?u:[];return{withPassword:[...o(t,i),...o(n,s)],withoutPassword:[...a(t,i),...a(n,s)]}}function Ra({length:r},{length:e}){
+     if ACL LIST shows 'nopass' for its default user"}),Pa(e,t)}async function xa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,i=J(await r()),
+    o=(l,u)=>l===void 0?[]:u,a=(l,u)=>l===void 0?u:[];return{withPassword:[...o(t,i),...o(n,s)],withoutPassword:[...a(t,i),...a(n,s)]}}function Pa({length:r},{length:e}){
     if(e===0)return`refused on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused o\
     n ${r}; ${t}`}async function Kn(r,{settings:e},t,n){let s=await B(N.to(r,{tls:e.tls}),o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a pas\
     sword";if(s===void 0)return n&&`${_(r)} accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${_(r)} replied '${s}' ${i}`}var Qn="replicated by the verification";async function va(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.call("SET",s,Qn);
@@ -2906,35 +2973,35 @@ data:
     TINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith(
     "OK"));if(s.length>0)throw new w(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
-    KQUORUM is OK`}function Xn(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new P("no Sentinel replies any mo\
-    re");return e}async function Ia({survey:r,settings:e}){let t=await r(),n=Ku(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, bu\
-    t its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Qu(t,n.address),...t.sentinels.flatMap(
-    ({address:o,view:a})=>a?Xu(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`\
+    KQUORUM is OK`}function Xn(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new R("no Sentinel replies any mo\
+    re");return e}async function Ia({survey:r,settings:e}){let t=await r(),n=Qu(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, bu\
+    t its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Xu(t,n.address),...t.sentinels.flatMap(
+    ({address:o,view:a})=>a?Ju(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`\
     run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked r\
-    eplicas`}function Ku(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new P(`master ${e??"unknown"}: ${t?.failure??"no Sentinel repor\
-    ts a master"}`);return t}function Qu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="\
+    eplicas`}function Qu(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new R(`master ${e??"unknown"}: ${t?.failure??"no Sentinel repor\
+    ts a master"}`);return t}function Xu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="\
     replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}\
-    '`])}function Xu(r,e,t){let n=e.filter(s=>ae(s)!=="").map(s=>`Sentinel ${r} sees ${_(s)} ${ae(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} repl\
+    '`])}function Ju(r,e,t){let n=e.filter(s=>ae(s)!=="").map(s=>`Sentinel ${r} sees ${_(s)} ${ae(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} repl\
     icas`,...n]}async function Da({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.
     map(([s,i])=>`${s} ${i}`).join(", ");return await $(J(await r()),s=>B(N.to(s,e),async i=>{let a=(await Promise.all(t.map(([l])=>i.call("CONFIG","GET",l)))).map(
     l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],u)=>a[u]===l))return`${t.map(([l],u)=>`${l} ${a[u]}`).join(", ")} on ${_(s)}`}),{expected:`${n} o\
     n each server`,fix:`run ${t.map(([s,i])=>`CONFIG SET ${s} ${i}`).join(", ")} on these servers, and find the client that changed the configuration`}),`${n} on ea\
-    ch server`}var Ju=[{name:"ping",run:da},{name:"get-missing",run:ua},{name:"set-get",run:fa},{name:"del-get",run:pa},{name:"sentinels",run:Aa},{name:"sentinel-mesh",run:Oa},
-    {name:"quorum",run:Ma},{name:"servers",run:Ia},{name:"replication",run:va},{name:"read-only",run:Ta},{name:"no-password",run:Ea},{name:"wrong-password",run:Pa},
-    {name:"write-safety",run:Da}],Zu=[{name:"relay-addresses",run:ka},{name:"held-replies",run:ba},{name:"no-bypass",run:_a}];function La({tls:r,fronts:e}){return[...Ju,
-    ...e?Zu:[],...r?[{name:"certificates",run:aa}]:[]]}var is=require("node:timers/promises");function Na(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var ef=2e3;function Ba(r,e,t,n){let{acks:s}=e,i=ja(s,t),o=Na(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
+    ch server`}var Zu=[{name:"ping",run:da},{name:"get-missing",run:ua},{name:"set-get",run:fa},{name:"del-get",run:pa},{name:"sentinels",run:Aa},{name:"sentinel-mesh",run:Oa},
+    {name:"quorum",run:Ma},{name:"servers",run:Ia},{name:"replication",run:va},{name:"read-only",run:Ta},{name:"no-password",run:Ea},{name:"wrong-password",run:Ra},
+    {name:"write-safety",run:Da}],ef=[{name:"relay-addresses",run:ba},{name:"held-replies",run:ka},{name:"no-bypass",run:_a}];function La({tls:r,fronts:e}){return[...Zu,
+    ...e?ef:[],...r?[{name:"certificates",run:aa}]:[]]}var is=require("node:timers/promises");function Na(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var tf=2e3;function Ba(r,e,t,n){let{acks:s}=e,i=ja(s,t),o=Na(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:u===null?null:Math.round(u),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
     function $a(r,{acks:e},t,n){let s=[],i=ja(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>ef?s.push({found:`\
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>tf?s.push({found:`\
     no write acknowledged in the last ${Ua(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
     e. If the recovery was only slow, raise the drill's 'limit'"}),s}function qa(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
     return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Ua(s)}`],`${i} writes acknowledg\
     ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function ja(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Ua(r){return`${(r/
-    1e3).toFixed(1)} s`}var Va=require("node:timers/promises");function Jn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...tf(
+    1e3).toFixed(1)} s`}var Wa=require("node:timers/promises");function Jn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...rf(
 immutable: true
 ---
 apiVersion: v1
@@ -2952,98 +3019,99 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-1a1d8b14
+  name: observed-verify-0db0bd0f
 data:
   verify.cjs.part2: |
-    r,n,e.servers-1)]}function tf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    r,n,e.servers-1)]}function rf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${M(s)})`]}function Xt(r,e){let t=O(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:u})=>a==="replica"&&l==="connected"&&u===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${M(t)}`]:[],...n.flatMap(({address:a,view:l})=>rf(l,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${M(t)}`]:[],...n.flatMap(({address:a,view:l})=>nf(l,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function rf(r,e){let t=o=>o.filter(a=>ae(a)==="").length,n=ae(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function nf(r,e){let t=o=>o.filter(a=>ae(a)==="").length,n=ae(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Fa(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
     Date.now(),oe(r),t)??o;let a=o===void 0?["the first replies"]:Jn(o,r),l=o===void 0||a.length>0?a:Xt(o,r);if(o!==void 0&&l.length===0)return o;let u=Date.now(),f=`${((u-
-    n)/1e3).toFixed(1)} s`;if(u>=s){if(o!==void 0&&a.length===0)return o;throw new P(`not ready after ${f} (READY_TIMEOUT): ${M(a)}`)}let y=M(l);(y!==i.text||u-i.at>=
+    n)/1e3).toFixed(1)} s`;if(u>=s){if(o!==void 0&&a.length===0)return o;throw new R(`not ready after ${f} (READY_TIMEOUT): ${M(a)}`)}let y=M(l);(y!==i.text||u-i.at>=
     Ss)&&(e(`${f}: ${y}`),i={text:y,at:u}),await Fe(_e,s,t)}}async function Ha(r,e,t=()=>oe(r)){let n=Date.now()+gs;for(;;){let s=await t();if(Date.now()>=n||Xt(s,r).
-    length===0)return s;await Fe(_e,n,e)}}async function Fe(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}var nf=1e3;function Zn(r){return e=>{let t=Jn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.filter(({priority:l})=>l===
-    0)??[]).map(l=>`Sentinel ${i}: cannot promote ${_(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...Xt(e,r),...n,...s]}}function Ga(r){return e=>e.
+    length===0)return s;await Fe(_e,n,e)}}async function Fe(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}var sf=1e3;function Zn(r){return e=>{let t=Jn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.filter(({priority:l})=>l===
+    0)??[]).map(l=>`Sentinel ${i}: cannot promote ${_(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...Xt(e,r),...n,...s]}}function Va(r){return e=>e.
     sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still report ${r}`]}async function es(r,e,t,n){
-    let s=Date.now()+Math.max(e,nf),i=["the first replies"];for(;;){let o=await Z(s-Date.now(),oe(r),n);if(o!==void 0&&(i=t(o)),o!==void 0&&i.length===0)return o;if(Date.
-    now()>=s)return M(i);await Fe(Es,s,n)}}async function Ya(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>t){let n=G.flowing/1e3;throw new P(`som\
-    e writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,Va.setTimeout)(20,void 0,{signal:e})}}var Wa=require("node:crypto"),He=class{prefix=`redis-sentinel:verification:${(0,Wa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}\
-    :${e}`}toWrite(e){let t=this.name(e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var za=require("node:timers/promises");var sf=500,of=1800,Jt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Gt(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    let s=Date.now()+Math.max(e,sf),i=["the first replies"];for(;;){let o=await Z(s-Date.now(),oe(r),n);if(o!==void 0&&(i=t(o)),o!==void 0&&i.length===0)return o;if(Date.
+    now()>=s)return M(i);await Fe(Es,s,n)}}async function Ga(r,e){let t=Date.now()+V.flowing;for(;!r.flowing;){if(Date.now()>t){let n=V.flowing/1e3;throw new R(`som\
+    e writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,Wa.setTimeout)(20,void 0,{signal:e})}}var Ya=require("node:crypto"),He=class{prefix=`redis-sentinel:verification:${(0,Ya.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}\
+    :${e}`}toWrite(e){let t=this.name(e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var za=require("node:timers/promises");var of=500,af=1800,Jt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Vt(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
-    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/ws,1e3*n*s/Ps),o=performance.now();for(let a=0;!this.
+    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/ws,1e3*n*s/Rs),o=performance.now();for(let a=0;!this.
     stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,za.setTimeout)(o-performance.now())}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",of),a=e.wait(i,sf).catch(()=>0);try{await o;let l=performance.
-    now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Yt(l)?(this.refused++,this.refusal=T(l)):this.unanswered++}}};var Ka=500;async function Qa(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",af),a=e.wait(i,of).catch(()=>0);try{await o;let l=performance.
+    now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Gt(l)?(this.refused++,this.refusal=T(l)):this.unanswered++}}};var Ka=500;async function Qa(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};
     let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,Ka)??Xo(o,a,Ka)),u=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${u}: ${qe(
-    l)}`};let f=Kt(l.reply);return f?af(r.server(f.host,f.port)):{kind:"error",message:`${u} does not monitor a master '${n}'`}}async function af(r){let e=ie.open(r),
-    t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&V(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.
+    l)}`};let f=Kt(l.reply);return f?lf(r.server(f.host,f.port)):{kind:"error",message:`${u} does not monitor a master '${n}'`}}async function lf(r){let e=ie.open(r),
+    t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&W(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.
     kind!=="reply"?{...t,message:`${n}: ${qe(t)}`}:{kind:"error",message:`${n} is not master`}}var Xa=require("node:timers/promises"),ts=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,Xa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ja(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ts(t,n);for(let u=1;;u++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,u)}await l.wait(i)}}var Za=500,el=1e3;async function tl(r,e){let t=new Map;return await nl(r,e,"MGET",(n,s)=>{let i=V(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="strin\
-    g"?i[o]:null)}),t}function rl(r,e){return nl(r,e,"UNLINK",()=>{})}async function nl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let u=i??await Qa(
-    lf(r),o++);if(!(u instanceof ie))throw new Error(qe(u));let f=await u.send([t,...l],el);if(i=f.kind==="reply"?u:void 0,f.kind==="reply")return f.reply;throw u.close(),
+    a)throw f;o?.(f,u)}await l.wait(i)}}var Za=500,el=1e3;async function tl(r,e){let t=new Map;return await nl(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="strin\
+    g"?i[o]:null)}),t}function rl(r,e){return nl(r,e,"UNLINK",()=>{})}async function nl(r,e,t,n){let s=performance.now()+V.readBack,i,o=0,a=async l=>{let u=i??await Qa(
+    cf(r),o++);if(!(u instanceof ie))throw new Error(qe(u));let f=await u.send([t,...l],el);if(i=f.kind==="reply"?u:void 0,f.kind==="reply")return f.reply;throw u.close(),
     new Error(qe(f))};try{for(let l=0;l<e.length;l+=Za){let u=e.slice(l,l+Za);n(u,await Ja(()=>a(u),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function lf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=el;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
-    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var Zt=require("node:crypto"),ns=require("node:http"),ss=require("node:stream/consumers"),ul=require("node:timers/promises");function sl(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var cf=1;function il(r){return sl(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),cf)}var rs=require("node:crypto");function df(r,e){return(0,rs.createHmac)("sha256",e).update(r).digest("hex")}function ol(r,e,t){return df(`switchover ${r} ${e}`,t)}var al="/incarnation",ll="x-signature";function uf(r){return r?.phase==="receiving"&&r.load?.replaces!==void 0}function cl(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!uf(r)}function dl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    function cf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=el;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
+    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var Zt=require("node:crypto"),ns=require("node:http"),ss=require("node:stream/consumers"),fl=require("node:timers/promises");function sl(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var df=1;function il(r){return sl(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),df)}var rs=require("node:crypto");function uf(r,e){return(0,rs.createHmac)("sha256",e).update(r).digest("hex")}function ol(r,e,t){return uf(`switchover ${r} ${e}`,t)}function al(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ll="/incarnation",cl="x-signature";function ff(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&al(
+    n,s)<=0}function dl(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!ff(r)}function ul(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
     find((t,n)=>t?.head===n&&e(n))?.head}function dt(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
-    e)})}async function fl(r,e,t){let{sentinels:n,servers:s}=await oe(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new P(`the\
+    e)})}async function pl(r,e,t){let{sentinels:n,servers:s}=await oe(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new R(`the\
      switchover was refused, and the master was not moved: ${M(i)}`);t.throwIfAborted();let[o=""]=O(e),a={host:K(o)?.host??o,port:ya},l=Math.max(...e.sentinels.map(
-    ({view:h})=>h?.configEpoch??0)),u=(0,Zt.randomUUID)(),f=performance.now();await pf(r,a,{id:u,epoch:l}).catch(h=>{throw new P(`the switchover request to the agen\
-    t at ${_(a)} failed: ${T(h)}`)});let y=await yf(a,u,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new w(`the master's agent ${y.
+    ({view:h})=>h?.configEpoch??0)),u=(0,Zt.randomUUID)(),f=performance.now();await yf(r,a,{id:u,epoch:l}).catch(h=>{throw new R(`the switchover request to the agen\
+    t at ${_(a)} failed: ${T(h)}`)});let y=await hf(a,u,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new w(`the master's agent ${y.
     outcome} the switchover: ${y.reason}`,"a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}
-    async function pf({topology:r,password:e=""},t,n){let s=JSON.stringify(n),i=(0,Zt.createHash)("sha256").update(e).digest("hex"),o={[ll]:ol(r,s,i)},a={...t,method:"\
-    POST",path:ms,headers:o,timeout:I},l=await dt((0,ns.request)(a),s),u=await(0,ss.text)(l);if(l.statusCode!==202)throw new Error(u.trim())}async function yf(r,e,t){
-    let n=performance.now()+4e4;for(;performance.now()<n;){await(0,ul.setTimeout)(250,void 0,{signal:t});let i=(await dt((0,ns.request)({...r,path:"/status",timeout:I})).
-    then(ss.text).then(il,()=>{}))?.switchovers?.find(o=>o.id===e);if(i)return i}throw new P(`the agent at ${_(r)} reported no result within ${4e4/1e3} s. It may ha\
-    ve been restarted`)}async function yl(r,e){let t=await hf(r,e),n=new He,s=new Jt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await mf(
-    r,t,s);return await gf(r,o,s,a)}finally{await s.stop(),await rl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${T(o)}`)}),process.off("unhandledRejection",i)}}async function hf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
-    ({name:i})=>i);if(n.length>0)throw pl(`${M(n)} not healthy`,"Fix these checks first");let s=await es(r,G.promotable,Zn(r),e);if(typeof s!="string")return s;throw pl(
-    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function pl(r,e){return new P(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function mf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,u={from:o,
-    began:a},f,y=async h=>{let S=await es(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new P(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${S}`)};i.start();try{await Ya(i,n),await(0,is.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),u={...u,...await fl(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=Ga(o);u={...u,to:O(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...Zn(r)(S)]),u={...u,healthyAt:performance.now()},
-    await(0,is.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...u,ended:performance.now()},failure:f}}
-    async function gf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[T(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
+    async function yf({topology:r,password:e=""},t,n){let s=JSON.stringify(n),i=(0,Zt.createHash)("sha256").update(e).digest("hex"),o={[cl]:ol(r,s,i)},a={...t,method:"\
+    POST",path:ms,headers:o,timeout:I},l=await dt((0,ns.request)(a),s),u=await(0,ss.text)(l);if(l.statusCode!==202)throw new Error(u.trim())}async function hf(r,e,t){
+    let n=performance.now()+4e4;for(;performance.now()<n;){await(0,fl.setTimeout)(250,void 0,{signal:t});let i=(await dt((0,ns.request)({...r,path:"/status",timeout:I})).
+    then(ss.text).then(il,()=>{}))?.switchovers?.find(o=>o.id===e);if(i)return i}throw new R(`the agent at ${_(r)} reported no result within ${4e4/1e3} s. It may ha\
+    ve been restarted`)}async function hl(r,e){let t=await mf(r,e),n=new He,s=new Jt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await gf(
+    r,t,s);return await Sf(r,o,s,a)}finally{await s.stop(),await rl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${T(o)}`)}),process.off("unhandledRejection",i)}}async function mf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw yl(`${M(n)} not healthy`,"Fix these checks first");let s=await es(r,V.promotable,Zn(r),e);if(typeof s!="string")return s;throw yl(
+    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function yl(r,e){return new R(`the drill was refused, because a failover \
+    needs full redundancy: ${r}. ${e}`)}async function gf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,u={from:o,
+    began:a},f,y=async h=>{let S=await es(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new R(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${S}`)};i.start();try{await Ga(i,n),await(0,is.setTimeout)(V.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),u={...u,...await pl(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=Va(o);u={...u,to:O(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...Zn(r)(S)]),u={...u,healthyAt:performance.now()},
+    await(0,is.setTimeout)(V.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...u,ended:performance.now()},failure:f}}
+    async function Sf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[T(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
     length} writes acknowledged, but not read back to check for losses`;try{a=await tl(r,[...a.keys()]);let f=Ba(n,s,a,e.writers);t(f),l=qa(f)}catch(f){o.push(`the \
     writes could not be read back from a master: ${T(f)}`)}let u=$a(n,s,a,e);if(i instanceof w&&u.unshift(i),u.length>0)throw new w([...u.map(f=>f.found),...o,l].join(
-    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(u.map(f=>f.fix))].join("; "));if(o.length>0)throw new P(
-    [...o,l].join("; "));return l}var ml=require("node:http"),gl=require("node:stream/consumers");function hl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[dl(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}async function Sl(r,e,t,n){if(!r.receiving)return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>O(await oe(r)).length>0,a;for(;;){let l=await hl(s.map(Sf));
+    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(u.map(f=>f.fix))].join("; "));if(o.length>0)throw new R(
+    [...o,l].join("; "));return l}var gl=require("node:http"),Sl=require("node:stream/consumers");function ml(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[ul(e)??-1];a&&t(a)});Promise.
+    allSettled(n).then(()=>t(void 0))})}async function bl(r,e,t,n){if(!r.receiving)return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>O(await oe(r)).length>0,a;for(;;){let l=await ml(s.map(bf));
     if(l?l.phase==="active":await o())return;let{load:u,attached:f}=l??{};if(u?.state==="failed"){let S=`a failed data load from ${u.source}: ${u.problem??"no reaso\
-    n was recorded"}`;throw new w(S,"a complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&cl(l))return"this site is a standby with a \
+    n was recorded"}`;throw new w(S,"a complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&dl(l))return"this site is a standby with a \
     complete copy of the data. The remaining checks run only on an active site";if(i&&!r.drill&&f&&u?.state==="complete")return`receiving data: the copy of ${u.source}\
      is complete. The remaining checks run only after the cutover`;let y=u?`the load from ${u.source} is ${u.state}`:"the load has not started",h=l?`receiving data:\
-     ${y}`:"the agents do not reply, or have not elected a server to receive the data";if(Date.now()>=n)throw new P(`not ready (READY_TIMEOUT): ${h}`);h!==a&&e(h),a=
-    h,await Fe(_e,n,t)}}async function Sf(r){let e=await dt((0,ml.request)({...r,path:al,timeout:I}));return await(0,gl.json)(e)}async function kl(r,e,t){let n=[],s={waiting:e.waiting,checked:a=>{n.push(a),e.checked(a)}},i=Date.now()+r.readyTimeoutSeconds*1e3,o=await kf(r,s,t);return o!==
-    void 0&&await bf(r,s,t),o!==void 0&&r.services.length>0&&n.every(({verdict:a})=>a==="healthy")&&s.checked(await ut("services",()=>ea(r,i,t))),r.drill!==void 0&&
-    s.checked(await _f(r,r.drill,n,e,t)),(o&&O(o)[0])??null}async function kf(r,e,t){let n=Date.now(),s;return e.checked(await ut("readiness",async()=>{let i=n+r.readyTimeoutSeconds*
-    1e3,o=await Sl(r,e.waiting,t,i);return o!==void 0?o:(s=await Fa(r,e.waiting,t,n),`${xf(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)})),s}async function bf(r,e,t){
+     ${y}`:"the agents do not reply, or have not elected a server to receive the data";if(Date.now()>=n)throw new R(`not ready (READY_TIMEOUT): ${h}`);h!==a&&e(h),a=
+    h,await Fe(_e,n,t)}}async function bf(r){let e=await dt((0,gl.request)({...r,path:ll,timeout:I}));return await(0,Sl.json)(e)}async function kl(r,e,t){let n=[],s={waiting:e.waiting,checked:a=>{n.push(a),e.checked(a)}},i=Date.now()+r.readyTimeoutSeconds*1e3,o=await kf(r,s,t);return o!==
+    void 0&&await _f(r,s,t),o!==void 0&&r.services.length>0&&n.every(({verdict:a})=>a==="healthy")&&s.checked(await ut("services",()=>ea(r,i,t))),r.drill!==void 0&&
+    s.checked(await wf(r,r.drill,n,e,t)),(o&&O(o)[0])??null}async function kf(r,e,t){let n=Date.now(),s;return e.checked(await ut("readiness",async()=>{let i=n+r.readyTimeoutSeconds*
+    1e3,o=await bl(r,e.waiting,t,i);return o!==void 0?o:(s=await Fa(r,e.waiting,t,n),`${Pf(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)})),s}async function _f(r,e,t){
     let n=new lt(r),s=new He,i,o=AbortSignal.any([t,AbortSignal.timeout(yt)]),a={settings:r,client:n,keys:s,survey:()=>(i??=Ha(r,o),i)};for(let u of La(r))e.checked(
-    await wf(u,a,o));let l=await Pf(a);l!==void 0&&e.checked(l),n.close()}async function _f(r,e,t,n,s){let i,o=u=>n.waiting(u,"drill"),a=u=>{i=u},l=await ut("drill",
-    ()=>yl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function wf(r,e,t){return ut(r.name,async()=>{let n=await Z(yt,r.
-    run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new P(`the checks timed out after ${yt/1e3} s`);return n})}
-    async function ut(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Ef);return{name:r,milliseconds:Date.now()-t,...n}}function Ef(r){return r instanceof
+    await Ef(u,a,o));let l=await xf(a);l!==void 0&&e.checked(l),n.close()}async function wf(r,e,t,n,s){let i,o=u=>n.waiting(u,"drill"),a=u=>{i=u},l=await ut("drill",
+    ()=>hl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Ef(r,e,t){return ut(r.name,async()=>{let n=await Z(yt,r.
+    run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new R(`the checks timed out after ${yt/1e3} s`);return n})}
+    async function ut(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Rf);return{name:r,milliseconds:Date.now()-t,...n}}function Rf(r){return r instanceof
     w?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:Un(r)?{verdict:"unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see t\
-    he server's log for this error"}:{verdict:"unknown",found:T(r)}}async function Pf({client:r,keys:e,settings:t}){let n=e.toDelete;if(n.length!==0)try{await r.call(
-    "DEL",...n)}catch{let s=await ut("clean-up",async()=>{try{return await B(new lt(t),i=>i.call("DEL",...n)),"deleted over a second connection"}catch(i){throw new P(
-    `test keys may remain (${T(i)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}}function xf(r){let e=O(r),t=r.servers.find(({address:n})=>n===
-    e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas linked`}var os=ds("verify"),bl=new Date,as=[],_l=new AbortController,ls={waiting:(r,e)=>os({event:"waiting",message:As(r,e)}),checked:r=>{as.push(r),os({event:"check",message:Cs(
-    r),check:r})}};process.once("SIGTERM",()=>_l.abort(new Error("the verification was terminated by SIGTERM")));Rf().then(r=>process.exit(r));async function Rf(){let r=null;
-    try{let n=vf();n&&(r=await kl(n,ls,_l.signal))}catch(n){ls.checked({name:"verification",verdict:"unknown",milliseconds:0,found:T(n)})}let e=Os(as),t={report:"re\
-    dis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:e,exitCode:Ts[e],startedAt:bl.toISOString(),milliseconds:Date.
-    now()-bl.getTime(),master:r,checks:as};return os({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function vf(){try{return Rs(process.env)}catch(r){
-    if(!(r instanceof Ve))throw r;for(let e of r.problems)ls.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}
+    he server's log for this error"}:{verdict:"unknown",found:T(r)}}async function xf({client:r,keys:e,settings:t}){let n=e.toDelete;if(n.length!==0)try{await r.call(
+    "DEL",...n)}catch{let s=await ut("clean-up",async()=>{try{return await B(new lt(t),i=>i.call("DEL",...n)),"deleted over a second connection"}catch(i){throw new R(
+    `test keys may remain (${T(i)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}}function Pf(r){let e=O(r),t=r.servers.find(({address:n})=>n===
+    e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas linked`}var os=ds("verify"),_l=new Date,as=[],wl=new AbortController,ls={waiting:(r,e)=>os({event:"waiting",message:As(r,e)}),checked:r=>{as.push(r),os({event:"check",message:Cs(
+    r),check:r})}};process.once("SIGTERM",()=>wl.abort(new Error("the verification was terminated by SIGTERM")));vf().then(r=>process.exit(r));async function vf(){let r=null;
+    try{let n=Tf();n&&(r=await kl(n,ls,wl.signal))}catch(n){ls.checked({name:"verification",verdict:"unknown",milliseconds:0,found:T(n)})}let e=Os(as),t={report:"re\
+    dis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:e,exitCode:Ts[e],startedAt:_l.toISOString(),milliseconds:Date.
+    now()-_l.getTime(),master:r,checks:as};return os({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function Tf(){try{return Ps(process.env)}catch(r){
+    if(!(r instanceof We))throw r;for(let e of r.problems)ls.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}
     // This file contains the following third-party packages.
     //
     // === @ioredis/commands 2.0.0 (MIT) ===

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-de597cc3
+  name: secure-config-2f63c968
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,14 +32,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -57,13 +59,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -77,6 +77,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -141,7 +142,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +bgsave +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
+    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +bgsave +acl|list +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -582,12 +583,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-e76d46ee
-      ConfigMap/secure-agent-351a1211
-      ConfigMap/secure-config-de597cc3
-      ConfigMap/secure-verify-9b967368
-      ConfigMap/secure-verify-1a1d8b14
-      Job.batch/secure-verify-c0911eb9
+      ConfigMap/secure-agent-d5dffdbf
+      ConfigMap/secure-agent-451856b9
+      ConfigMap/secure-config-2f63c968
+      ConfigMap/secure-verify-25b648c4
+      ConfigMap/secure-verify-0db0bd0f
+      Job.batch/secure-verify-5159ba92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1036,11 +1037,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-de597cc3
+                  name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-e76d46ee
+                  name: secure-agent-d5dffdbf
               - configMap:
-                  name: secure-agent-351a1211
+                  name: secure-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288
@@ -1324,7 +1325,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-c0911eb9
+  name: secure-verify-5159ba92
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1423,9 +1424,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-9b967368
+                  name: secure-verify-25b648c4
               - configMap:
-                  name: secure-verify-1a1d8b14
+                  name: secure-verify-0db0bd0f
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-a
-  name: shard-a-config-25e7ad82
+  name: shard-a-config-a27a4ae0
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,14 +32,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -57,13 +59,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -77,6 +77,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -527,9 +528,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-e76d46ee
-      ConfigMap/shard-a-agent-351a1211
-      ConfigMap/shard-a-config-25e7ad82
+      ConfigMap/shard-a-agent-d5dffdbf
+      ConfigMap/shard-a-agent-451856b9
+      ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
       Service/shard-a-0
@@ -891,11 +892,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-25e7ad82
+                  name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-e76d46ee
+                  name: shard-a-agent-d5dffdbf
               - configMap:
-                  name: shard-a-agent-351a1211
+                  name: shard-a-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288
@@ -1076,7 +1077,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-b
-  name: shard-b-config-25e7ad82
+  name: shard-b-config-a27a4ae0
 data:
   launch.sh: |
     #!/bin/sh
@@ -1085,14 +1086,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -1110,13 +1113,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -1130,6 +1131,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -1580,9 +1582,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-e76d46ee
-      ConfigMap/shard-b-agent-351a1211
-      ConfigMap/shard-b-config-25e7ad82
+      ConfigMap/shard-b-agent-d5dffdbf
+      ConfigMap/shard-b-agent-451856b9
+      ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
       Service/shard-b-0
@@ -1944,11 +1946,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-25e7ad82
+                  name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-e76d46ee
+                  name: shard-b-agent-d5dffdbf
               - configMap:
-                  name: shard-b-agent-351a1211
+                  name: shard-b-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288
@@ -2129,7 +2131,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-c
-  name: shard-c-config-25e7ad82
+  name: shard-c-config-a27a4ae0
 data:
   launch.sh: |
     #!/bin/sh
@@ -2138,14 +2140,16 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
     # Process 1 of a container ignores every signal that it has no handler for.
     trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -2163,13 +2167,11 @@ data:
     "$@" 3<&- &
     server=$!
     # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
     { await kill && kill -KILL "$server"; } &
     reader=$!
-    status=0
-    wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-      status=0
+    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+      status=0 interrupted=no
       wait "$server" || status=$?
     done
     kill "$reader" 2>/dev/null || :
@@ -2183,6 +2185,7 @@ data:
     loglevel notice
     shutdown-timeout 20
     latency-monitor-threshold 100
+    crash-memcheck-enabled no
     lazyfree-lazy-expire yes
     lazyfree-lazy-eviction yes
     lazyfree-lazy-server-del yes
@@ -2633,9 +2636,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-e76d46ee
-      ConfigMap/shard-c-agent-351a1211
-      ConfigMap/shard-c-config-25e7ad82
+      ConfigMap/shard-c-agent-d5dffdbf
+      ConfigMap/shard-c-agent-451856b9
+      ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
       Service/shard-c-0
@@ -2997,11 +3000,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-25e7ad82
+                  name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-e76d46ee
+                  name: shard-c-agent-d5dffdbf
               - configMap:
-                  name: shard-c-agent-351a1211
+                  name: shard-c-agent-451856b9
         - name: auth
           secret:
             defaultMode: 288
