@@ -529,8 +529,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-d5dffdbf
-      ConfigMap/application-agent-451856b9
+      ConfigMap/application-agent-20fe0a12
+      ConfigMap/application-agent-854098a1
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -898,9 +898,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-d5dffdbf
+                  name: application-agent-20fe0a12
               - configMap:
-                  name: application-agent-451856b9
+                  name: application-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

@@ -661,8 +661,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-d5dffdbf
-      ConfigMap/cache-agent-451856b9
+      ConfigMap/cache-agent-20fe0a12
+      ConfigMap/cache-agent-854098a1
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-60f32488
       ConfigMap/cache-verify-25b648c4
@@ -1037,9 +1037,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-d5dffdbf
+                  name: cache-agent-20fe0a12
               - configMap:
-                  name: cache-agent-451856b9
+                  name: cache-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

@@ -548,8 +548,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-d5dffdbf
-      ConfigMap/development-agent-451856b9
+      ConfigMap/development-agent-20fe0a12
+      ConfigMap/development-agent-854098a1
       ConfigMap/development-config-8d852b23
       ConfigMap/development-verify-25b648c4
       ConfigMap/development-verify-0db0bd0f
@@ -924,9 +924,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-d5dffdbf
+                  name: development-agent-20fe0a12
               - configMap:
-                  name: development-agent-451856b9
+                  name: development-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

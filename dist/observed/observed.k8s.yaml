@@ -605,8 +605,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-d5dffdbf
-      ConfigMap/observed-agent-451856b9
+      ConfigMap/observed-agent-20fe0a12
+      ConfigMap/observed-agent-854098a1
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-25b648c4
@@ -1026,9 +1026,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-d5dffdbf
+                  name: observed-agent-20fe0a12
               - configMap:
-                  name: observed-agent-451856b9
+                  name: observed-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

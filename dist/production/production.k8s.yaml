@@ -561,8 +561,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-d5dffdbf
-      ConfigMap/production-agent-451856b9
+      ConfigMap/production-agent-20fe0a12
+      ConfigMap/production-agent-854098a1
       ConfigMap/production-config-f4449c74
       ConfigMap/production-verify-25b648c4
       ConfigMap/production-verify-0db0bd0f
@@ -934,9 +934,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-d5dffdbf
+                  name: production-agent-20fe0a12
               - configMap:
-                  name: production-agent-451856b9
+                  name: production-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

@@ -583,8 +583,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-d5dffdbf
-      ConfigMap/secure-agent-451856b9
+      ConfigMap/secure-agent-20fe0a12
+      ConfigMap/secure-agent-854098a1
       ConfigMap/secure-config-2f63c968
       ConfigMap/secure-verify-25b648c4
       ConfigMap/secure-verify-0db0bd0f
@@ -1039,9 +1039,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-d5dffdbf
+                  name: secure-agent-20fe0a12
               - configMap:
-                  name: secure-agent-451856b9
+                  name: secure-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

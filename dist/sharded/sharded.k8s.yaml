@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-d5dffdbf
-      ConfigMap/shard-a-agent-451856b9
+      ConfigMap/shard-a-agent-20fe0a12
+      ConfigMap/shard-a-agent-854098a1
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -894,9 +894,9 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-d5dffdbf
+                  name: shard-a-agent-20fe0a12
               - configMap:
-                  name: shard-a-agent-451856b9
+                  name: shard-a-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288
@@ -1582,8 +1582,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-d5dffdbf
-      ConfigMap/shard-b-agent-451856b9
+      ConfigMap/shard-b-agent-20fe0a12
+      ConfigMap/shard-b-agent-854098a1
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1948,9 +1948,9 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-d5dffdbf
+                  name: shard-b-agent-20fe0a12
               - configMap:
-                  name: shard-b-agent-451856b9
+                  name: shard-b-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288
@@ -2636,8 +2636,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-d5dffdbf
-      ConfigMap/shard-c-agent-451856b9
+      ConfigMap/shard-c-agent-20fe0a12
+      ConfigMap/shard-c-agent-854098a1
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -3002,9 +3002,9 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-d5dffdbf
+                  name: shard-c-agent-20fe0a12
               - configMap:
-                  name: shard-c-agent-451856b9
+                  name: shard-c-agent-854098a1
         - name: auth
           secret:
             defaultMode: 288

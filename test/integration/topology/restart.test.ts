@@ -216,6 +216,28 @@ it('skips a large AOF, keeps it until the sync is on disk, and loads it if it is
   await untilOnDisk(rehearsal);
 });
 
+it('does not elect an empty server whose skipped AOF a client has overwritten', LONG, async () => {
+  const { rehearsal, master, replica, other } = await started(STRICT, 10);
+  await rehearsal.crashPod(other);
+  await rehearsal.view.redis(master, 'SET', 'late', 'yes');
+  await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
+  await sleep(1500);
+  await rehearsal.crashPod(replica);
+  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
+  rehearsal.start([replica]);
+  await untilLogged(rehearsal, 'loads=nothing', [replica]);
+  await expect.poll(() => rehearsal.view.info(replica).then(({ role }) => role), { timeout: 20_000 }).toBe('slave');
+  await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'appendonly', 'yes');
+  await untilLogged(rehearsal, 'file-overwritten', [replica]);
+  await rehearsal.crashPod(master);
+  rehearsal.start([other]);
+  // A wrong election would take less than this.
+  await sleep(10_000);
+  rehearsal.start([master]);
+  await rehearsal.healthy();
+  for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
+});
+
 it('loses nothing if all pods are deleted at once', LONG, async () => {
   const { rehearsal } = await started(STRICT, 10);
   const writer = rehearsal.writer();

@@ -19,7 +19,7 @@ import { withPromotedSentinel } from './receiving/promotion.js';
 import { decideReceiving, isPhaseUndecided } from './receiving/receiving.js';
 import { holdStart } from './receiving/writer.js';
 import { isWritable } from './reports.js';
-import { awaitsFirstSync, decideRestart } from './restart.js';
+import { awaitsFirstSync, decideRestart, hasOverwrittenFile } from './restart.js';
 import { type Decision, Round } from './round.js';
 import { decideSentinel } from './sentinel.js';
 import { AWAITS_MASTER, decideStart } from './start.js';
@@ -75,7 +75,14 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
   }
   const isStopping = observed.stopRequestedAt !== undefined || memory.switchover.stopping !== undefined;
   const isUnloaded = awaitsFirstSync(observed, memory.durable.restart);
-  memory.member = decideMember(observed, memory.member, member, { pausedAt, isStopping, isUnloaded }, round);
+  const hasLostFile = hasOverwrittenFile(observed, memory.durable.restart);
+  memory.member = decideMember(
+    observed,
+    memory.member,
+    member,
+    { pausedAt, isStopping, isUnloaded, hasLostFile },
+    round,
+  );
   memory.start = round.add('start', holdStart(observed, memory.start) ?? decideStart(observed, memory.start, member));
   const { report } = memory.member;
   if (!report) return;
@@ -116,6 +123,7 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
   const state = {
     own: report,
     isUnloaded: awaitsFirstSync(observed, restart),
+    hasLostFile: hasOverwrittenFile(observed, restart),
     isStopping: memory.switchover.stopping !== undefined,
   };
   memory.hang = round.add('hang', decideHang(observed, memory.hang, memory.durable.seenAsMaster, state));

@@ -37,6 +37,8 @@ export interface HangInput {
   readonly own?: AgentReport;
   /** Whether the server started without its AOF, and has not synced yet. */
   readonly isUnloaded?: boolean;
+  /** Whether the file that such a server skipped no longer has its data. */
+  readonly hasLostFile?: boolean;
   /** Whether the preStop hook has returned, so that the server may be saving a snapshot. */
   readonly isStopping?: boolean;
 }
@@ -56,6 +58,7 @@ export interface HangInput {
  * | The volume's record is lost, so the server's position is unknown | Kill the server |
  * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
  * | An election has chosen a server that started without its AOF | Kill the server, so that it loads its file |
+ * | A client has enabled the AOF of such a server, which empties the file | Kill the server, so that its position is read again |
  * | A client has made the replica writable, and its master is up | Kill the server, so that a full sync replaces its data |
  * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
  * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
@@ -104,10 +107,11 @@ export function decideHang(
 function whyUseless(
   observed: ObservedState,
   seenAsMaster: boolean,
-  { own, isUnloaded }: HangInput,
+  { own, isUnloaded, hasLostFile }: HangInput,
 ): string | undefined {
   const { plan, now, server, busySince, divergedRun } = observed;
   if (own?.server === 'recovering') return 'record-lost';
+  if (hasLostFile) return 'file-overwritten';
   if (isUnloaded) return own?.isPreparing ? 'elected-without-its-file' : undefined;
   if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
   if (divergedRun && divergedRun === server.run && runningInfo(observed)?.linkUp) return 'replica-was-writable';

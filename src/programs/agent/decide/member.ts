@@ -63,6 +63,8 @@ export interface MemberInput {
   readonly isStopping: boolean;
   /** Whether the server started without its AOF, and has not synced yet. */
   readonly isUnloaded?: boolean;
+  /** Whether the file that such a server skipped no longer has its data. */
+  readonly hasLostFile?: boolean;
 }
 
 /** Returns this agent's view of the protocol, or undefined if its volume has no valid record. */
@@ -212,14 +214,14 @@ function sealedPosition(
   member: Member,
   memory: RoleMemory,
   role: Role,
-  { isUnloaded }: MemberInput,
+  { isUnloaded, hasLostFile }: MemberInput,
 ): Position | undefined {
   const { record, ordinal } = member;
   const { state, run } = observed.server;
   const stored = storedPosition(record, ordinal, storedData(observed));
   if (state === 'waiting') return withRestoredData(observed, stored);
   const info = infoInRole(observed, memory, role);
-  if (!info || run === undefined || (hasDiscardedData(observed) && !isUnloaded)) return undefined;
+  if (!info || run === undefined || hasLostFile || (hasDiscardedData(observed) && !isUnloaded)) return undefined;
   return withRestoredData(observed, memoryPosition(record, ordinal, { run, info }) ?? stored);
 }
 

@@ -32,7 +32,7 @@ export function whyNoSnapshot(observed: ObservedState): string | undefined {
   if (!isWritable(observed)) return 'the topology was read-only';
   if (info?.role === 'master') return 'the server stopped as the master';
   if (!info?.isOnDisk || info.loading || info.syncing || info.streamOffset === undefined)
-    return 'the server stopped before it had synced and written its AOF';
+    return 'the server stopped before it had synced and written its AOF, or its AOF was disabled';
   if (observed.divergedRun === observed.server.run) return 'a client had made the replica writable';
   const staysUp = recentReports(observed).some(({ server, canServe }) => server === 'running' && canServe);
   return staysUp ? undefined : 'no other server kept running';
@@ -74,6 +74,13 @@ export function awaitsFirstSync(observed: ObservedState, restart: RestartMemory 
   return restart !== undefined && hasDiscardedData(observed) && runningInfo(observed)?.linkDownMs === Infinity;
 }
 
+/** Whether a client has enabled the AOF of a server that started empty. The volume's file is then empty too. */
+export function hasOverwrittenFile(observed: ObservedState, restart: RestartMemory | undefined): boolean {
+  const info = runningInfo(observed);
+  const isUnsynced = restart?.substitute === 'nothing' && restart.enabledAt === undefined;
+  return isUnsynced && info?.hasStoppedAof === false && info.streamOffset === undefined;
+}
+
 /** Enables the AOF of a server that started without it, once the server has synced. The server then rewrites the file. */
 export function decideRestart(
   observed: ObservedState,
@@ -81,6 +88,10 @@ export function decideRestart(
 ): Step<RestartMemory | undefined> {
   const info = runningInfo(observed);
   if (!before || !info) return idle(before, 'no AOF is waiting to be enabled');
+  if (hasOverwrittenFile(observed, before)) {
+    const orders: Order[] = [{ do: 'set-fact', fact: 'outdated', holds: true }];
+    return { ...idle(before, 'a client has overwritten the AOF'), orders };
+  }
   if (!info.hasStoppedAof) return idle(undefined, 'the AOF is enabled');
   const { substitute, enabledAt = -Infinity } = before;
   if (info.syncing && substitute === 'snapshot') {
