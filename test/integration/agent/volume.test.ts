@@ -10,6 +10,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
   writeSync,
@@ -512,4 +513,12 @@ it('the files of a running server are read without a false fault while the serve
   isRewriting = false;
   await Promise.all(readers);
   expect([...findings]).toEqual([undefined]);
+});
+
+it('a superseded file that disappears during a check is no fault', async () => {
+  const { folder, volume } = await written({ values: 10 });
+  const before = await volume.read(VERSION, undefined);
+  // A dangling link is listed but cannot be opened, like a file that was deleted after the listing.
+  symlinkSync('deleted', join(folder, 'appendonly.aof.1.incr.aof'));
+  expect(await volume.read(VERSION, undefined)).toEqual(before);
 });

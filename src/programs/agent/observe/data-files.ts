@@ -79,8 +79,11 @@ export async function fingerprintOf({ format, path }: DataSource): Promise<strin
   const names = format === 'snapshot' ? [''] : (await readdir(path)).filter((name) => name.startsWith('appendonly.'));
   const parts: string[] = [];
   for (const name of names.sort()) {
-    const { size, mtimeMs } = await stat(join(path, name));
-    parts.push(`${name}:${size}:${Math.floor(mtimeMs)}`);
+    // After a rewrite, a running server deletes the superseded files while its manifest stays the same.
+    const file = await stat(join(path, name)).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') throw error;
+    });
+    if (file) parts.push(`${name}:${file.size}:${Math.floor(file.mtimeMs)}`);
   }
   return parts.join(' ');
 }
