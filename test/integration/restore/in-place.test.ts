@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
@@ -71,8 +72,8 @@ describe('an in-place restore', () => {
         expect(await incarnationOf(rehearsal, pod)).toMatchObject({ phase: 'receiving' });
 
       await Promise.all(rehearsal.pods.map((pod) => rehearsal.crashPod(pod)));
-      rehearsal.start();
-      const result = await runRestoreJob(options);
+      // The Job's pod may start long before the servers' pods. The delay is longer than all of the Job's attempts.
+      const [result] = await Promise.all([runRestoreJob(options), sleep(2000).then(() => rehearsal.start())]);
       expect(await keysInDump(rehearsal, JSON.stringify(result))).toBe(OLD_KEYS);
       await rehearsal.healthy();
       expect(await keyCounts(rehearsal)).toEqual([2, 2, 2]);

@@ -118,16 +118,12 @@ class RestoreJob {
   /** Makes the topology read-only, unless an earlier run has done so. The servers keep their data. */
   private async stopWrites(topology: ReceivingTopology, request: InPlaceRequest): Promise<void> {
     const { servers } = this.options.topology;
-    const [statuses, infos] = await Promise.all([
-      Promise.all(servers.map((_, ordinal) => topology.status(ordinal).catch(() => undefined))),
-      Promise.all(servers.map((server) => queryInfo(server).catch(() => undefined))),
-    ]);
+    const [statuses, infos] = await this.waitForAgents(topology);
     if (this.restoring && !isRestoring({ ...this.restoring, writer: newestWriter(statuses) }))
       throw new RestoreRefused(STOPPED);
     const candidates = [...statuses.keys()].filter((ordinal) => statuses[ordinal]?.id === request.id);
     const hasBegun = statuses.some((status) => status?.load?.replaces?.id === request.id);
     if (hasBegun && candidates.length <= servers.length / 2) return;
-    if (!statuses.some(Boolean)) throw new Error('No agent replies.');
     const isLeader = (at: number) => infos[at]?.get('role') === 'master' || statuses[at]?.head === at;
     const ordinal = candidates.find(isLeader) ?? candidates[0];
     if (ordinal === undefined)
@@ -142,6 +138,19 @@ class RestoreJob {
     const order = { order: 'restore', source: this.source, keys: keys ?? 0 } as const;
     await topology.order(ordinal, { ...(await topology.status(ordinal)), id: request.id }, order);
     this.options.onProgress('The topology is read-only, and still has its data.');
+  }
+
+  /** Returns each agent's status and each server's INFO. After a power failure, this Job can start before any agent. */
+  private async waitForAgents(topology: ReceivingTopology) {
+    const { servers } = this.options.topology;
+    for (; ; await sleep(STATUS_POLL_MS)) {
+      const [statuses, infos] = await Promise.all([
+        Promise.all(servers.map((_, ordinal) => topology.status(ordinal).catch(() => undefined))),
+        Promise.all(servers.map((server) => queryInfo(server).catch(() => undefined))),
+      ]);
+      if (statuses.some(Boolean)) return [statuses, infos] as const;
+      this.wait('the topology is not ready: no agent replies');
+    }
   }
 
   private async restore(topology: ReceivingTopology, feed: FeedServer): Promise<RestoreResult> {
