@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { IMAGES } from '../../../src/contract/versions/images.js';
 import { Dialogue } from '../../e2e/cluster/support/dialogue.js';
 import { median } from '../../e2e/cluster/support/figures.js';
 import { kindOf } from '../../e2e/cluster/support/images.js';
@@ -8,10 +9,14 @@ import { Pending, until } from '../../e2e/cluster/support/wait.js';
 
 describe('the kind of an image', () => {
   it.each([
-    ['docker.io/library/redis:8.2.2', 'redis'],
+    [IMAGES.redis, 'redis-newest'],
+    [IMAGES.redis.replace(/\d+$/, '1'), 'redis-newest'],
+    [IMAGES.valkey, 'valkey-newest'],
+    [IMAGES.node, 'node-24'],
+    ['docker.io/library/redis:8.0.2', 'redis'],
     ['docker.io/library/redis:8.2.2-alpine', 'redis-alpine'],
     ['docker.io/library/redis:alpine3.22', 'redis-alpine'],
-    ['docker.io/valkey/valkey:9.1.2', 'valkey'],
+    ['docker.io/valkey/valkey:8.1.1', 'valkey'],
     ['registry:5000/valkey/valkey:9.1.2-alpine3.22', 'valkey-alpine'],
     ['docker.io/library/node:22.21.1-alpine', 'node'],
     [`docker.io/library/redis:8.2.2-alpine@sha256:${'0'.repeat(64)}`, 'redis-alpine'],

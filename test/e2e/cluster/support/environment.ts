@@ -4,9 +4,8 @@
 //   HELM           The Helm executable (default: from PATH).
 //   FAULTS         A command with the subcommands `crash N`, `start N`, `isolate N` and `heal N`, where N is the
 //                  number at the end of a node's name. Without it, tests with node faults are skipped.
-//   IMAGES         A command `IMAGES KIND NAME` that gives the nodes a stand-in for the image NAME. KIND is redis,
-//                  redis-alpine, valkey, valkey-alpine, node, haproxy, exporter or rclone. It is not needed if the
-//                  nodes can pull images.
+//   IMAGES         A command `IMAGES KIND NAME` that gives the nodes a stand-in for the image NAME. CONTRIBUTING.md
+//                  lists the kinds. It is not needed if the nodes can pull images.
 //   GITOPS         A command with the subcommands `up TOOL`, `down TOOL` and `repo NAME`; see CONTRIBUTING.md. Without
 //                  it, the tests with Argo CD and Flux are skipped.
 //   GITOPS_URL     The URL below which those tools read the repositories.

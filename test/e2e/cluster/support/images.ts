@@ -1,4 +1,12 @@
+import { IMAGES } from '../../../../src/contract/versions/images.js';
 import { commandOf, execute } from './environment.js';
+
+/** The stand-ins that are nearest to the default images. Each replaces every image of the default's release series. */
+const NEAREST_KINDS = new Map([
+  [releaseSeriesOf(IMAGES.redis), 'redis-newest'],
+  [releaseSeriesOf(IMAGES.valkey), 'valkey-newest'],
+  [releaseSeriesOf(IMAGES.node), 'node-24'],
+]);
 
 const provided = new Map<string, Promise<unknown>>();
 
@@ -26,5 +34,11 @@ export function kindOf(image: string): string {
   if (name === 'redis_exporter') return 'exporter';
   // The stand-ins for Alpine contain a static BusyBox.
   if (name === 'busybox') return 'redis-alpine';
-  return name !== 'node' && /(^|-)alpine/.test(tag) ? `${name}-alpine` : name;
+  if (name !== 'node' && /(^|-)alpine/.test(tag)) return `${name}-alpine`;
+  return NEAREST_KINDS.get(releaseSeriesOf(image)) ?? name;
+}
+
+/** Returns an image's name with its major and minor version, such as `redis:8.2`. */
+function releaseSeriesOf(image: string): string {
+  return image.replace(/^.*\//, '').split('.', 2).join('.');
 }
