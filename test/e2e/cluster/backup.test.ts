@@ -130,7 +130,7 @@ it('a FLUSHALL is undone under the old address in three commands, while a pod ca
   }));
 
 it(
-  "row 30: a topology of the same name in another namespace neither prunes nor restores production's backups",
+  "a topology of the same name in another namespace neither prunes nor restores production's backups",
   long,
   async () => {
     const file = fileWith('keep: 1, timeout: 40s');
@@ -151,7 +151,7 @@ it(
       expect((await shell.run('cdkrs restore cache')).text).toContain('Several data sets');
       expect((await other.run('cdkrs restore cache')).text).toContain(`restore data set ${running}`);
 
-      // Row 35: a Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
+      // A Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
       const patch = (op: string, path: string, value: string) =>
         other.must(`kubectl patch cronjob cache-backup --type=json -p '${JSON.stringify([{ op, path, value }])}'`);
       const image = '/spec/jobTemplate/spec/template/spec/containers/0/image';
@@ -165,7 +165,7 @@ it(
   },
 );
 
-it('rows 31 and 36: a lost cluster that was recreated empty is restored in four commands', () =>
+it('a lost cluster that was recreated empty is restored in four commands', () =>
   withDiagnostics([deployment], async () => {
     const { kubectl } = deployment;
     const lost = (await catalog()).running;
@@ -207,7 +207,7 @@ it('the documented restore test passes, and status shows it', long, () =>
   }),
 );
 
-it('row 37: a second topology restores a point in time with the same password', long, () =>
+it('a second topology restores a point in time with the same password', long, () =>
   withDiagnostics([deployment], async () => {
     await sleep(2000);
     const time = `${new Date().toISOString().slice(0, 19)}Z`;

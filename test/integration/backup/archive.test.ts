@@ -42,28 +42,25 @@ test.skipIf(!hasRclone)(
   },
 );
 
-test.skipIf(!hasRclone)(
-  "row 31: the archiver never writes a new incarnation into the old one's folder (rclone)",
-  async () => {
-    const { real, store } = await realStore();
-    const [[master, replica], [empty]] = (await Promise.all([servers(1), servers(1)])) as [
-      [PlainServer, PlainServer],
-      [PlainServer],
-    ];
-    let current = replicated(() => master, replica);
-    const source = {
-      incarnation: () => current.incarnation(),
-      master: () => current.master(),
-      replicas: () => current.replicas(),
-    };
-    const { archive, ended } = await startArchive(source, store);
-    await master.ask('SET', 'order', '1');
-    await pastSecond();
-    current = sourceOf(empty, 'bbbb2222');
-    await replica.end();
-    await ended;
-    await archive.stop();
-    expect(readdirSync(join(real.folder, 'cache'))).toEqual([`shop_${INCARNATION}`]);
-    expect(await (await restored(store)).ask('KEYS', '*')).toEqual(['order']);
-  },
-);
+test.skipIf(!hasRclone)("the archiver never writes a new incarnation into the old one's folder (rclone)", async () => {
+  const { real, store } = await realStore();
+  const [[master, replica], [empty]] = (await Promise.all([servers(1), servers(1)])) as [
+    [PlainServer, PlainServer],
+    [PlainServer],
+  ];
+  let current = replicated(() => master, replica);
+  const source = {
+    incarnation: () => current.incarnation(),
+    master: () => current.master(),
+    replicas: () => current.replicas(),
+  };
+  const { archive, ended } = await startArchive(source, store);
+  await master.ask('SET', 'order', '1');
+  await pastSecond();
+  current = sourceOf(empty, 'bbbb2222');
+  await replica.end();
+  await ended;
+  await archive.stop();
+  expect(readdirSync(join(real.folder, 'cache'))).toEqual([`shop_${INCARNATION}`]);
+  expect(await (await restored(store)).ask('KEYS', '*')).toEqual(['order']);
+});

@@ -61,7 +61,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     expect([keys, await target.ask('DBSIZE')]).toEqual(Array(2).fill(await source.ask('DBSIZE')));
   });
 
-  test("row 30: topologies with the same name neither prune nor restore each other's backups", async () => {
+  test("topologies with the same name neither prune nor restore each other's backups", async () => {
     const [{ store, source, days }, staging] = await Promise.all([setUp(), server()]);
     await staging.ask('SET', 'staging', '1');
     await job(source, store, day(1));
@@ -76,7 +76,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     expect(await (await restored(store, { incarnation: 'shop_aaaa1111' })).ask('DBSIZE')).toBe(100);
   });
 
-  test('row 31: a topology that was recreated empty leaves the earlier backups alone', async () => {
+  test('a topology that was recreated empty leaves the earlier backups alone', async () => {
     const [{ store, source, days }, empty] = await Promise.all([setUp(), server()]);
     await job(source, store, day(1));
     for (const number of [2, 3, 4]) await job(empty, store, day(number), { id: 'bbbb2222' });
@@ -96,7 +96,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     await find(true);
   });
 
-  test('row 32: retention keeps the last backup before a flush, and reports it', async () => {
+  test('retention keeps the last backup before a flush, and reports it', async () => {
     const { store, source, days } = await setUp();
     for (const number of [1, 2]) await job(source, store, day(number));
     await source.ask('FLUSHALL');
@@ -107,7 +107,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     expect(await (await restored(store, { backup: '2026-12-02T03-00-00Z' })).ask('DBSIZE')).toBe(100);
   });
 
-  test('row 33: empty files dated 2099 neither count nor get deleted', async () => {
+  test('empty files dated 2099 neither count nor get deleted', async () => {
     const { store, source, days, folder } = await setUp();
     await job(source, store, day(1));
     const junk = Array.from({ length: 14 }, (_, index) => `2099-01-${10 + index}T03-00-00Z-abcd`).flatMap((name) => [

@@ -69,7 +69,7 @@ test.skipIf(!hasRclone)(
   },
 );
 
-test.skipIf(!hasRclone)('row 40: flushes are listed, and a restore stops exactly before one (rclone)', async () => {
+test.skipIf(!hasRclone)('flushes are listed, and a restore stops exactly before one (rclone)', async () => {
   const { store } = await realStore();
   const [master, replica] = (await servers(1)) as [PlainServer, PlainServer];
   const { archive } = await startArchive(

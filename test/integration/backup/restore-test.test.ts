@@ -92,7 +92,7 @@ describe.skipIf(!hasRclone)('the restore test (rclone)', () => {
     [['ACL', 'SETUSER', 'intruder', 'on', 'nopass', '+@all']],
     [['CONFIG', 'SET', 'maxclients', '77']],
     [['EVAL', "redis.call('SET', 'script', 1)", '0']],
-  ])('row 34: refuses a forged segment with %j', async (command) => {
+  ])('refuses a forged segment with %j', async (command) => {
     const { run, result, addSegment, scratch } = await setUp();
     addSegment(command);
     await expect(run()).rejects.toThrow(`contains ${command[0]}`);

@@ -27,7 +27,7 @@ async function backsUpWithoutWriting(auth?: Auth): Promise<void> {
   await expect(query({ ...endpoint, user: undefined }, 'PING')).rejects.toThrow('WRONGPASS');
 }
 
-it.skipIf(!hasRclone)("row 39: the backup user's password takes backups and nothing else (rclone)", () =>
+it.skipIf(!hasRclone)("the backup user's password takes backups and nothing else (rclone)", () =>
   backsUpWithoutWriting(),
 );
 

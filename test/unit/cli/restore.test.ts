@@ -116,7 +116,7 @@ describe('the choice of the incarnation', () => {
   const lost = incarnation('cccc3333');
   const recreated = (keys: number) => incarnation(RUNNING, { backups: [backupOn(23, { keys })] });
 
-  test('row 31: skips a running incarnation that was recreated empty', () => {
+  test('skips a running incarnation that was recreated empty', () => {
     expect(pinSelector(catalogOf(lost, recreated(0)), {}, RUNNING).selector).toEqual({ incarnation: 'shop_cccc3333' });
   });
 

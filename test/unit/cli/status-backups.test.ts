@@ -68,19 +68,19 @@ test('shows the last good backup, the recovery window and the last test', async 
 
 test.each<[string, Run[], ArchiveStatus | undefined, string]>([
   [
-    'row 35: a Job is stuck on an image, although a later one succeeded',
+    'a Job is stuck on an image, although a later one succeeded',
     [{ hoursAgo: 6, state: { waiting: { reason: 'ImagePullBackOff' } } }, GOOD, TESTED],
     undefined,
     'Backups are failing: Pod pod-0 cannot start its container backup: ImagePullBackOff',
   ],
   [
-    'row 35: the deadline stopped that Job',
+    'the deadline stopped that Job',
     [GOOD, TESTED, { hoursAgo: 1, condition: { ...failed, reason: 'DeadlineExceeded' } }],
     undefined,
     'Backups are failing: The Job exceeded its deadline.',
   ],
   [
-    'row 36: the archiver is denied access',
+    'the archiver is denied access',
     [GOOD, TESTED],
     { problem: 'Access was denied.' },
     'not archived: Access was denied.',

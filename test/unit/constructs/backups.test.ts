@@ -19,7 +19,7 @@ function backedUp(backup: Partial<BackupOptions> = {}, props: RedisSentinelProps
 const secretsOf = ({ spec }: PlainObject) =>
   spec.volumes.flatMap(({ secret }: PlainObject) => secret?.secretName ?? []);
 
-test('row 35: every scheduled Job has a deadline, which grows with the data', () => {
+test('every scheduled Job has a deadline, which grows with the data', () => {
   const deadline = (gibibytes: number, name: string) =>
     backedUp({}, { memory: Size.gibibytes(gibibytes) }).job(name).activeDeadlineSeconds / 60;
   expect([deadline(1, 'cache-backup'), deadline(16, 'cache-backup'), deadline(1, 'cache-restore-test')]).toEqual([
@@ -27,7 +27,7 @@ test('row 35: every scheduled Job has a deadline, which grows with the data', ()
   ]);
 });
 
-test('row 38: backup pods have a ServiceAccount of their own for a cloud identity', () => {
+test('backup pods have a ServiceAccount of their own for a cloud identity', () => {
   const serviceAccount = { annotations: { 'eks.amazonaws.com/role-arn': 'arn' }, podLabels: { identity: 'yes' } };
   const { templates, job, one } = backedUp({ serviceAccount }, { pod: { serviceAccountName: 'servers' } });
   expect(one('ServiceAccount', 'cache-backup').metadata.annotations).toEqual(serviceAccount.annotations);
@@ -38,7 +38,7 @@ test('row 38: backup pods have a ServiceAccount of their own for a cloud identit
 });
 
 test.each([undefined, Auth.generated({ users: [{ name: 'shop' }] })])(
-  "row 39: backup pods do not mount the topology's password (%#)",
+  "backup pods do not mount the topology's password (%#)",
   (auth) => {
     const { backup, test, archive } = backedUp({}, { auth }).templates();
     const own = ['cache-backup-auth', 'cache-backup'];
@@ -46,7 +46,7 @@ test.each([undefined, Auth.generated({ users: [{ name: 'shop' }] })])(
   },
 );
 
-test("row 39: only rclone mounts the bucket's credentials, and only the program shares its socket", () => {
+test("only rclone mounts the bucket's credentials, and only the program shares its socket", () => {
   const { spec } = backedUp().templates().test;
   const mounting = (volume: string) =>
     [...spec.initContainers, ...spec.containers]
@@ -55,7 +55,7 @@ test("row 39: only rclone mounts the bucket's credentials, and only the program 
   expect([mounting('rclone'), mounting('rclone-socket')]).toEqual([['rclone'], ['rclone', 'backup']]);
 });
 
-test('row 39: egress can be narrowed, and a volume needs none', () => {
+test('egress can be narrowed, and a volume needs none', () => {
   const egress = [{ to: [{ ipBlock: { cidr: '10.1.0.0/16' } }], ports: [{ protocol: 'TCP' as const, port: 443 }] }];
   const beyondTopologyAndDns = (backup: Partial<BackupOptions>) =>
     backedUp(backup).one('NetworkPolicy', 'cache-backup').spec.egress.slice(2);
