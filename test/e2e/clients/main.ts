@@ -11,10 +11,12 @@
 //   --keep          Save the results in the record, from which `npm run docs` generates the table.
 //   --node-loss     Enable `failover.detectNodeLoss`. The results cannot be saved in the record.
 //   --load          Add a background load of about 2,000 writes per second.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
+import { testedCommit } from '../../support/commit.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import { synthesized } from '../cluster/support/synth.js';
@@ -61,6 +63,7 @@ export async function main(args: readonly string[]): Promise<number> {
     await deployment.apply();
     await deployment.ready(180);
     await deployment.client.start();
+    const tested = { version: await deployment.engineVersion(), commit: testedCommit() };
     const within = await networkOf(deployment);
     // Finish each client's row before the next one, so that running out of time drops whole rows.
     const faults = FAULTS.filter(({ name }) => isChosen(name, values.faults));
@@ -82,7 +85,7 @@ export async function main(args: readonly string[]): Promise<number> {
       });
       outcomes.push(...found);
       console.log(`${clientTable(found)}\n`);
-      if (values.keep) keep(found);
+      if (values.keep) keep(found.map((outcome) => ({ ...outcome, ...tested })));
     }
   } finally {
     await deployment.delete();

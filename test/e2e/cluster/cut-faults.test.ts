@@ -110,7 +110,7 @@ describe.runIf(hasTime)('a fault during a cutover under write load', () => {
       const window = load.clock.there(fault.name, began, Date.now());
       console.log(await cut.said);
       const report = check(await load.stop(), [window]);
-      recordSeries(from, { name: `in a cut: ${fault.name}` }, report, [report.lost.length], LIMIT_MS);
+      await recordSeries(from, { name: `in a cut: ${fault.name}` }, report, [report.lost.length], LIMIT_MS);
       expect(report.confirmed).toBeGreaterThan(0);
       expect(report.lostConfirmed).toEqual([]);
       expect(report.outages[0]?.ms).toBeLessThanOrEqual(within(LIMIT_MS));

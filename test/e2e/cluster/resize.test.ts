@@ -94,7 +94,7 @@ it('memory and volumes grow under load, and no write is lost', () =>
     const limit = within(1000);
     record({
       kind: 'fault',
-      topology: 'cache',
+      topology: `cache (redis ${await deployment.engineVersion()})`,
       fault: canGrow ? 'volumes enlarged, then more memory' : 'new volumes, then more memory',
       outages: outages.map(({ ms }) => Math.round(ms)),
       limit,

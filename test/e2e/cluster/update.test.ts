@@ -49,7 +49,7 @@ it.skipIf(!hasTime).for(releases)(
       const report = check(await load.stop(), windows);
       const { lost, outages } = report;
       const limit = within(300);
-      recordSeries(cluster, { name: `update from ${name}, and back` }, report, [lost.length], limit);
+      await recordSeries(cluster, { name: `update from ${name}, and back` }, report, [lost.length], limit);
       expect(lost).toEqual([]);
       expect(Math.max(...outages.map(({ ms }) => ms))).toBeLessThanOrEqual(limit);
     });

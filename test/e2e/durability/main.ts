@@ -16,7 +16,7 @@ import { CATALOGUE } from '../faults/catalogue.js';
 import type { ProfileName } from '../faults/facts.js';
 import { isSecured } from '../faults/secured.js';
 import { possible } from '../faults/selection.js';
-import { Stage } from '../faults/stage.js';
+import { COMMIT, Stage } from '../faults/stage.js';
 import { buildChecker } from './history.js';
 import { commandPrograms, queuePrograms } from './programs.js';
 import { RECORD, type Trial } from './record.js';
@@ -75,6 +75,8 @@ export async function main(args: readonly string[]): Promise<number> {
       const trial: Trial = {
         profile,
         engine,
+        version: stage.version,
+        commit: COMMIT,
         tls: isSecured,
         fault: fault.name,
         load: Math.round(loadavg()[0] ?? 0),

@@ -12,6 +12,10 @@ export interface TrialOutcome extends Partial<WorkloadResult> {
 export interface Trial extends TrialOutcome {
   readonly profile: string;
   readonly engine: string;
+  /** The version of the engine that ran. Undefined in older records. */
+  readonly version?: string;
+  /** The commit under test. Undefined in older records. */
+  readonly commit?: string;
   readonly tls: boolean;
   readonly fault: string;
   /** The machine's one-minute load average at the end of the trial. */

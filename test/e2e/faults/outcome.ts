@@ -4,7 +4,10 @@ import type { Guarantees } from './fault.js';
 
 /** The recorded result of one trial. Times are in milliseconds. */
 export interface Outcome {
-  readonly topology: Pick<Facts, 'profile' | 'engine' | 'image'>;
+  /** `version` is the version of the engine that ran. Older records have only the image that the manifest named. */
+  readonly topology: Pick<Facts, 'profile' | 'engine'> & ({ readonly version: string } | Pick<Facts, 'image'>);
+  /** The commit under test. Undefined in older records. */
+  readonly commit?: string;
   /** The writers' delay after each write. Undefined at the default rate. */
   readonly pause?: number;
   /** Set if the topology had TLS and ACL users. */
@@ -34,7 +37,7 @@ export interface Outcome {
 
 export function outcomeOf(
   found: FaultEvaluation,
-  about: Pick<Outcome, 'topology' | 'pause' | 'secured' | 'promises' | 'order' | 'broken' | 'history'>,
+  about: Pick<Outcome, 'topology' | 'commit' | 'pause' | 'secured' | 'promises' | 'order' | 'broken' | 'history'>,
 ): Outcome {
   return {
     ...about,

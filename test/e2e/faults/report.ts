@@ -34,11 +34,12 @@ export function faultTable(outcomes: readonly Outcome[]): string[] {
   return markdownTable(HEAD, [...groups(outcomes, ({ fault }) => fault)].map(row));
 }
 
-/** Returns the title of a trial's series: its image, security settings and load. */
-export function seriesOf({ topology: { image }, pause, secured }: Outcome): string {
+/** Returns the title of a trial's series: its engine, security settings and load. */
+export function seriesOf({ topology, pause, secured }: Outcome): string {
+  const engine = 'version' in topology ? `${topology.engine} ${topology.version}` : topology.image.replace(/^.*\//, '');
   const security = secured ? ['TLS and users'] : [];
   const load = pause === undefined ? [] : [`writers that pause ${pause} ms`];
-  return [image.replace(/^.*\//, ''), ...security, ...load].join(', ');
+  return [engine, ...security, ...load].join(', ');
 }
 
 /** Returns a trial's date, from the base-36 timestamp in the name of its history file. */
@@ -92,8 +93,10 @@ function row([fault, runs]: [string, Outcome[]]): string[] {
 export function total(outcomes: readonly Outcome[]): string {
   const sum = (value: (outcome: Outcome) => number) => grouped(sumOf(outcomes, value));
   const broken = outcomes.filter((outcome) => outcome.broken.length > 0).length;
+  const commits = [...new Set(outcomes.flatMap(({ commit }) => commit ?? []))];
+  const tested = commits.length === 0 ? '' : ` of commit ${commits.join(' and ')}`;
   return (
-    `${outcomes.length} trials: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +
+    `${outcomes.length} trials${tested}: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +
     `confirmed by a replica; ${sum((o) => o.lost)} lost, ${sum((o) => o.lostConfirmed)} of them confirmed. ` +
     `Trials that violated a guarantee: ${broken}.`
   );

@@ -1,4 +1,5 @@
 import type { EngineKind } from '../../../src/contract/engine/engine.js';
+import { testedCommit } from '../../support/commit.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import type { Service } from '../cluster/support/objects.js';
@@ -9,6 +10,9 @@ import { factsOf, type Shape, topologyOf } from './topologies.js';
 
 /** The timeout for a new topology to become healthy, in seconds. */
 const START = 150;
+
+/** The commit under test. It is read once, because a run takes hours and keeps the code that it has loaded. */
+export const COMMIT = testedCommit();
 
 /** A deployed topology with a client pod on every node, ready for faults. */
 export class Stage {
@@ -28,7 +32,8 @@ export class Stage {
       const clients = await Clients.start(deployment);
       deployment.client = clients.first;
       await deployment.healthy(START);
-      return new Stage(deployment, clients, factsOf(manifest, profile), shape, await addressesOf(deployment));
+      const [servers, version] = await Promise.all([addressesOf(deployment), deployment.engineVersion()]);
+      return new Stage(deployment, clients, factsOf(manifest, profile), shape, servers, version);
     } catch (error) {
       await deployment.delete();
       throw error;
@@ -44,6 +49,8 @@ export class Stage {
     readonly shape: Shape,
     /** The servers' names, by ClusterIP. */
     readonly servers: Readonly<Record<string, string>>,
+    /** The engine's version, as its executable reports it. */
+    readonly version: string,
   ) {}
 
   delete(): Promise<void> {

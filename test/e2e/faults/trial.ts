@@ -11,7 +11,7 @@ import type { CatalogueFault, Guarantees } from './fault.js';
 import { type Outcome, outcomeOf } from './outcome.js';
 import { isSecured } from './secured.js';
 import { pause, slack, writers } from './selection.js';
-import type { Stage } from './stage.js';
+import { COMMIT, type Stage } from './stage.js';
 import { brokenGuarantees } from './verdict.js';
 
 /** The number of the writer that is pinned to the old master. */
@@ -61,9 +61,9 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
   const measure = { writers: writers + (pinned ? 1 : 0), maxLag: facts.maxLag, slack };
   const problems = [problem, wrong].filter((text) => text !== undefined);
   const broken = [...problems, ...brokenGuarantees(found, promises, measure)];
-  const { profile, engine, image } = facts;
+  const topology = { profile: facts.profile, engine: facts.engine, version: stage.version };
   const secured = isSecured ? true : undefined;
-  return outcomeOf(found, { topology: { profile, engine, image }, pause, secured, promises, order, broken, history });
+  return outcomeOf(found, { topology, commit: COMMIT, pause, secured, promises, order, broken, history });
 }
 
 async function inspected(target: ClusterTarget, fault: CatalogueFault): Promise<string | undefined> {

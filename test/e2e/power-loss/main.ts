@@ -14,11 +14,13 @@
 //     cut FOLDER      Discards all data that has not reached the disk, for example with EXT4_IOC_SHUTDOWN.
 //     restore FOLDER  Mounts the file system again.
 //     remove FOLDER   Unmounts and deletes the file system.
+
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Random } from '../../../src/simulator/model/random.js';
 import { synthesizeWith } from '../../support/checkout.js';
+import { testedCommit } from '../../support/commit.js';
 import { canDropPackets } from '../../support/rehearsal-network.js';
 import { buildChecker } from '../durability/history.js';
 import { Machines } from './machines.js';
@@ -54,6 +56,7 @@ export async function main(args: readonly string[]): Promise<number> {
   if (!diskTool) throw new Error('DISKS is not set. Set it to a program as described in test/e2e/power-loss/main.ts.');
   if (!canDropPackets()) throw new Error("'nft list tables' failed. Install nftables, and run this test as root.");
   const objects = synthesizeWith(values.checkout, { profile, engine: values.engine, backup });
+  const commit = testedCommit(values.checkout);
   if (!cuts) await buildChecker();
 
   let failures = 0;
@@ -68,7 +71,7 @@ export async function main(args: readonly string[]): Promise<number> {
       const { engine, version, folder } = rehearsal;
       const print = (fields: object) => {
         const load = Math.round(loadavg()[0] ?? 0);
-        console.log(JSON.stringify({ profile, engine, version, seed, load, ...fields }));
+        console.log(JSON.stringify({ profile, engine, version, commit, seed, load, ...fields }));
       };
       const result = cuts
         ? await new OutageRun(machines, random).run(cuts, activities, print)

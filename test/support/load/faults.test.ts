@@ -193,7 +193,8 @@ const history = (): HistoryEntry[] => {
 
 const outcome = (props: Partial<Outcome> = {}): Outcome => ({
   ...outcomeOf(evaluateFault(history()), {
-    topology: { profile: 'strict', engine: 'redis', image: 'docker.io/library/redis:8.2.2' },
+    topology: { profile: 'strict', engine: 'redis', version: '8.2.2' },
+    commit: '0123abcd',
     promises,
     broken: [],
     history: 'h.jsonl',
@@ -210,15 +211,17 @@ describe('the report', () => {
     ]);
     const cells = (text.split('\n').find((line) => line.startsWith('| master killed')) ?? '').split(/ *\| */);
     expect(cells).toEqual(expect.arrayContaining(['2', '2010', '2510', '333', 'in 1 of 2']));
-    expect(text).toContain('**strict, redis:8.2.2**');
-    expect(text).toContain('3 trials: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost');
+    expect(text).toContain('**strict, redis 8.2.2**');
+    expect(text).toContain(
+      '3 trials of commit 0123abcd: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost',
+    );
   });
 
   it('shows runs with a different load separately', () => {
     const text = table([outcome(), outcome({ pause: 1 }), outcome({ pause: 1 })]);
     expect(text.match(/^\*\*.*$/gm)).toEqual([
-      '**strict, redis:8.2.2**',
-      '**strict, redis:8.2.2, writers that pause 1 ms**',
+      '**strict, redis 8.2.2**',
+      '**strict, redis 8.2.2, writers that pause 1 ms**',
     ]);
   });
 
@@ -246,7 +249,7 @@ describe('the report pages', () => {
         outcome({ confirmed: 1200 }),
         outcome({ pause: 1, twoMasters: { ms: 9, writes: 3 }, healthyAfter: undefined }),
         outcome({
-          topology: { profile: 'cache', engine: 'valkey', image: 'valkey:9' },
+          topology: { profile: 'cache', engine: 'valkey', version: '9' },
           history: `h-${Date.parse('2026-11-25').toString(36)}.jsonl`,
         }),
       ],
@@ -275,8 +278,8 @@ describe('the report pages', () => {
       'docs/measurements/cache.md',
     ]);
     expect(pages.get('docs/measurements/strict.md')?.match(/^## .*$/gm)).toEqual([
-      '## redis:8.2.2',
-      '## redis:8.2.2, writers that pause 1 ms',
+      '## redis 8.2.2',
+      '## redis 8.2.2, writers that pause 1 ms',
     ]);
   });
 
@@ -301,14 +304,14 @@ describe('the report pages', () => {
       ?.split('\n')
       .map((line) => line.split(/ *\| */));
     expect(rows).toContainEqual(
-      expect.arrayContaining(['[redis:8.2.2](measurements/strict.md#redis822)', '1,200', 'never', 'always']),
+      expect.arrayContaining(['[redis 8.2.2](measurements/strict.md#redis-822)', '1,200', 'never', 'always']),
     );
     expect(rows).toContainEqual(
-      expect.arrayContaining(['[valkey:9](measurements/cache.md#valkey9)', '2026-11-25', '650']),
+      expect.arrayContaining(['[valkey 9](measurements/cache.md#valkey-9)', '2026-11-25', '650']),
     );
     expect(rows).toContainEqual(
       expect.arrayContaining([
-        '[redis:8.2.2, writers that pause 1 ms](measurements/strict.md#redis822-writers-that-pause-1-ms)',
+        '[redis 8.2.2, writers that pause 1 ms](measurements/strict.md#redis-822-writers-that-pause-1-ms)',
       ]),
     );
   });

@@ -164,6 +164,18 @@ export class Deployment {
     return this.kubectl.exec(pod, part, ['sh', '-s', '--', ...args], { stdin, timeout });
   }
 
+  /** Returns the version that a running server's executable reports. A stand-in's differs from its image tag. */
+  async engineVersion(): Promise<string> {
+    const command = [`${this.manifest.setting('ENGINE')}-server`, '--version'];
+    // A fault may have stopped some of the servers.
+    for (const pod of this.manifest.serverNames) {
+      const { stdout } = await this.kubectl.attempt(['exec', pod, '-c', 'redis', '--', ...command]);
+      const version = /\bv=(\S+)/.exec(stdout)?.[1];
+      if (version) return version;
+    }
+    throw new Error(`'${command.join(' ')}' failed in every server pod of ${this.manifest.name}`);
+  }
+
   /** Returns the current password from the Secret, or an empty string. */
   private async password(): Promise<string> {
     const { secret } = this.manifest;

@@ -176,21 +176,22 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
   const history = await load.stop();
   const report = check(history, windows);
   const lostEach = windows.map((_, index) => lostBy(report.lost, windows, index).length);
-  recordSeries(deployment, fault, report, lostEach, props.limit);
+  await recordSeries(deployment, fault, report, lostEach, props.limit);
   return { report, lostEach, masters, history };
 }
 
 /** Records the results of a series of faults. */
-export function recordSeries(
-  { manifest }: Deployment,
+export async function recordSeries(
+  deployment: Deployment,
   fault: Pick<MasterFault, 'name'>,
   report: Report,
   lostEach: readonly number[],
   limit?: number,
-): void {
+): Promise<void> {
+  const { manifest } = deployment;
   record({
     kind: 'fault',
-    topology: `${manifest.name} (${manifest.image.replace(/^.*\//, '')})`,
+    topology: `${manifest.name} (${manifest.setting('ENGINE')} ${await deployment.engineVersion()})`,
     fault: fault.name,
     outages: report.outages.map((outage) => Math.round(outage.ms)),
     limit,

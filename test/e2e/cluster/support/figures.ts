@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { testedCommit } from '../../../support/commit.js';
 import { resultsFolder } from './environment.js';
 
 /** The startup times of a topology, in seconds. */
@@ -54,7 +55,7 @@ const file = () => join(resultsFolder(), 'figures.jsonl');
 
 /** Saves a result. Call it before any assertion, so that a result that misses its limit is kept too. */
 export function record(figure: Figure): void {
-  appendFileSync(file(), `${JSON.stringify(figure)}\n`);
+  appendFileSync(file(), `${JSON.stringify({ ...figure, commit: testedCommit() })}\n`);
 }
 
 /** Writes all results of the run as JSON and Markdown, and returns the Markdown. */
