@@ -137,8 +137,8 @@ export function movedTo(record: WriterRecord | undefined): string | undefined {
  * Returns the ID for a new pair of sites. IDs sort by age.
  * @param now in ms since 1970
  */
-export function newPair(dataSet: string, now: number): string {
-  return `${String(now).padStart(14, '0')}-${dataSet}`;
+export function newPair(incarnation: string, now: number): string {
+  return `${String(now).padStart(14, '0')}-${incarnation}`;
 }
 
 /**

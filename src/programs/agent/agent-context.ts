@@ -1,6 +1,5 @@
 import type { Accounts } from './auth/accounts.js';
-import type { Passwords } from './auth/passwords.js';
-import type { UserPasswords } from './auth/user-passwords.js';
+import type { Passwords, UserPasswords } from './auth/passwords.js';
 import type { Clock } from './common/clock.js';
 import type { AgentEvent } from './common/events.js';
 import type { AgentSettings } from './config/agent-settings.js';

@@ -8,7 +8,7 @@ import { CertificateRenewal } from './act/certificate-renewal.js';
 import { Engines } from './act/engines.js';
 import { Executor } from './act/executor.js';
 import { Lifecycle } from './act/lifecycle.js';
-import { PasswordRotation, rotatablePasswords } from './act/password-rotation.js';
+import { PasswordRotation, rotatablePasswords, UserPasswordRotation } from './act/password-rotation.js';
 import { RecordFile } from './act/record-file.js';
 import { RelayAccessWriter } from './act/relay-access.js';
 import { RestartSnapshot } from './act/restart-snapshot.js';
@@ -17,31 +17,27 @@ import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
 import { SnapshotConversion } from './act/snapshot-conversion.js';
 import { StaleVotes } from './act/stale-votes.js';
-import { UserPasswordRotation } from './act/user-password-rotation.js';
-import { VolumeFacts } from './act/volume-facts.js';
+import { VolumeFacts } from './act/volume-writes.js';
 import type { AgentContext } from './agent-context.js';
 import { ExporterPasswords } from './auth/exporter.js';
 import { type AgentEvent, event } from './common/events.js';
 import { readText } from './common/files.js';
-import type { Decision } from './decide/agent.js';
-import { awaitsElection } from './decide/agent.js';
+import { awaitsElection, type Decision } from './decide/agent.js';
 import { mayAdmitClients } from './decide/client-admission.js';
 import type { Memory } from './decide/memory.js';
 import type { AgentReport, ObservedState } from './decide/observed-state.js';
 import { hasDiscardedData } from './decide/position.js';
-import type { DurableMemory } from './decide/saved-memory.js';
+import type { SavedMemory } from './decide/saved-memory.js';
 import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
-import { hasAddressChanged } from './discovery/address-watch.js';
+import { hasAddressChanged } from './discovery/dns.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { Periodic } from './drive/periodic.js';
-import { ClockSkewMonitor } from './observe/clock-skew.js';
 import { ExitWatch } from './observe/exit-watch.js';
 import { GatewayMonitor } from './observe/gateway.js';
-import type { IncarnationEndpoint } from './observe/incarnation.js';
-import { PodIncarnation } from './observe/incarnation.js';
-import { MemoryLimitMonitor } from './observe/memory-limit.js';
+import { type IncarnationEndpoint, PodIncarnation } from './observe/incarnation.js';
+import type { RespQuery } from './observe/link.js';
+import { ClockSkewMonitor, MemoryLimitMonitor } from './observe/monitors.js';
 import { PeerNetwork } from './observe/peer-network.js';
-import type { RespQuery } from './observe/resp-connection.js';
 import { leaseEvents, sentinelEvents } from './observe/subscription.js';
 import { takeSwitchoverRequest } from './observe/switchover-request.js';
 import { SocketTransport } from './observe/transport.js';
@@ -213,7 +209,7 @@ export class Agent implements DriverHost {
       this.clockSkew,
       this.memoryLimit,
       this.workload,
-      plan.hasServer && new ExitWatch(redis, settings.memory, () => this.memory.durable.seenAsMaster),
+      plan.hasServer && new ExitWatch(redis, settings.memory, () => this.memory.saved.seenAsMaster),
       this.settingsGuard,
       settings.snapshots &&
         new SnapshotConversion(
@@ -382,8 +378,8 @@ export class Agent implements DriverHost {
     this.peerNetwork.publish(report);
   }
 
-  persist(durable: DurableMemory, observed: ObservedState): void {
-    this.lifecycle.saveState(durable, observed);
+  persist(saved: SavedMemory, observed: ObservedState): void {
+    this.lifecycle.saveState(saved, observed);
   }
 
   log(event: AgentEvent): void {
@@ -403,14 +399,14 @@ export class Agent implements DriverHost {
   }
 
   private get shouldAcceptWrites(): boolean {
-    const { durable, switchover, member } = this.memory;
-    const isPaused = durable.fenced || switchover.current !== undefined || member.isDeposed;
+    const { saved, switchover, member } = this.memory;
+    const isPaused = saved.fenced || switchover.current !== undefined || member.isDeposed;
     return runningInfo(this.observed)?.role === 'master' && !isPaused;
   }
 
   /** Whether enabling the AOF now could replace the file with incomplete data. */
   private get mayLackData(): boolean {
-    return this.memory.durable.restart !== undefined || !runningInfo(this.observed) || hasDiscardedData(this.observed);
+    return this.memory.saved.restart !== undefined || !runningInfo(this.observed) || hasDiscardedData(this.observed);
   }
 
   private get isChangingMaster(): boolean {

@@ -8,7 +8,7 @@ import type {
   PodConfig,
 } from '../../programs/agent/decide/observed-state.js';
 import { HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
-import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
 import {
   Driver,
   type DriverHost,
@@ -71,7 +71,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   private timer?: ScheduledEvent;
   private stops = 0;
   private inbox: (() => void)[] = [];
-  private unlogged: DurableMemory;
+  private unlogged: SavedMemory;
 
   constructor(
     readonly world: World,
@@ -102,7 +102,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
       decide,
     });
     this.peerNetwork = new SimulatedPeerNetwork(this);
-    this.unlogged = this.driver.memory.durable;
+    this.unlogged = this.driver.memory.saved;
     this.steps = [
       new PasswordDriver(new SimulatedPassword(this), steps.password),
       new RenewalDriver(new SimulatedCertificate(this), steps.renewal),
@@ -302,9 +302,9 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.peerNetwork.publish(report);
   }
 
-  persist(durable: DurableMemory, _known: ObservedState): void {
-    if (durable !== this.unlogged) this.pod.saveState(durable);
-    this.unlogged = durable;
+  persist(saved: SavedMemory, _known: ObservedState): void {
+    if (saved !== this.unlogged) this.pod.saveState(saved);
+    this.unlogged = saved;
   }
 
   log(event: AgentEvent): void {

@@ -5,7 +5,7 @@ import type {
   VolumeData,
 } from '../../programs/agent/decide/observed-state.js';
 import { NO_DATA, UNKNOWN_POSITION } from '../../programs/agent/decide/position.js';
-import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
 import { depthOf, lastMark } from './history.js';
 import type { SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
@@ -18,7 +18,7 @@ export interface RunDir {
    * `server` and `sentinel` count each container's state changes up to the save. They show whether a container has
    * restarted or exited since then.
    */
-  remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
+  remembered?: { readonly memory: SavedMemory; readonly server: number; readonly sentinel: number };
   handOverAsked: boolean;
   promoteOrdered: boolean;
   /** A switchover request that no agent has read yet. */

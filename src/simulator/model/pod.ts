@@ -1,6 +1,6 @@
 import type { PodConfig, SavedSentinelState, VolumeData } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
-import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
 import type { SimulatedAgent } from './agent.js';
 import type { ScheduledEvent } from './events.js';
 import { dataOn, NO_STATE, NO_VOLUME_DATA, type RunDir, stateOn } from './inspect.js';
@@ -164,20 +164,20 @@ export class SimulatedPod {
     this.world.note(() => [this.agent?.name ?? '', 'starts']);
   }
 
-  saveState(durable: DurableMemory): void {
+  saveState(memory: SavedMemory): void {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
-    this.run.remembered = { durable, server: server.changes, sentinel: sentinel.changes };
+    this.run.remembered = { memory, server: server.changes, sentinel: sentinel.changes };
   }
 
   /**
    * Returns the state that the agent saved before it restarted. If the server or the Sentinel has exited since then,
    * the saved state about that process is left out.
    */
-  loadState(): Partial<DurableMemory> {
+  loadState(): Partial<SavedMemory> {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
     const { remembered } = this.run;
     if (remembered === undefined) return {};
-    const { patient, ...serverState } = remembered.durable;
+    const { patient, ...serverState } = remembered.memory;
     return {
       ...(server.state === 'running' && remembered.server === server.changes && serverState),
       ...(sentinel.state === 'running' && { patient: remembered.sentinel === sentinel.changes ? patient : true }),

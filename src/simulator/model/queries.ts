@@ -8,7 +8,7 @@ import { flagsOfReplicas, hasLinkedReplica, viewOf } from './sentinel-replies.js
 import type { SimulatedServer } from './server.js';
 import { infoOf, publish } from './server-commands.js';
 
-/** The timeout of the agent's `WAIT`. It matches the real agent (src/programs/agent/observe/servers.ts). */
+/** The timeout of the agent's `WAIT`. It matches the real agent (src/programs/agent/observe/transport.ts). */
 const WAIT_TIMEOUT_MS = 100;
 const CONFIRM_BYTES = 60;
 

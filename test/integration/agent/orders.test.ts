@@ -5,7 +5,7 @@ import type { Engines } from '../../../src/programs/agent/act/engines.js';
 import { Executor } from '../../../src/programs/agent/act/executor.js';
 import { newLocalUser, RoleChanger } from '../../../src/programs/agent/act/role-changer.js';
 import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
-import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
+import { VolumeFacts } from '../../../src/programs/agent/act/volume-writes.js';
 import { MARK_CHANGES } from '../../../src/programs/agent/decide/maintenance.js';
 import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { readManifest } from '../../../src/programs/agent/observe/append-only.js';

@@ -113,12 +113,12 @@ it('kills a strict master that hangs, but tolerates a brief stall', {
 
 it('keeps its state across an agent restart, and resets it when the server restarts', async () => {
   const [master] = await topology();
-  await until(() => remembered(master).durable?.seenAsMaster === true, 'noted');
+  await until(() => remembered(master).memory?.seenAsMaster === true, 'noted');
   const { server } = remembered(master);
   await master.agent.end('SIGKILL');
   await until(() => master.log().split('agent-started address=').length === 3, 'the next agent');
   await until(async () => (await page(master, '/readyz?of=master')) === 'ok\n', 'it is master to the next one');
-  expect(remembered(master).durable?.seenAsMaster).toBe(true);
+  expect(remembered(master).memory?.seenAsMaster).toBe(true);
   expect(remembered(master).server).toEqual(server);
 
   await master.agent.kill();
@@ -127,7 +127,7 @@ it('keeps its state across an agent restart, and resets it when the server resta
   master.agent.start();
   const isNext = () => remembered(master).server?.token !== server?.token && remembered(master).server?.loaded === true;
   await until(isNext, 'the next server has read its file', 30_000);
-  expect(remembered(master).durable?.seenAsMaster).toBe(false);
+  expect(remembered(master).memory?.seenAsMaster).toBe(false);
 }, 90_000);
 
 it('moves aside an AOF that the server could not load, and resyncs from the master', async () => {

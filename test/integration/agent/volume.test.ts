@@ -18,7 +18,7 @@ import {
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
-import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
+import { VolumeFacts } from '../../../src/programs/agent/act/volume-writes.js';
 import type { AgentEvent } from '../../../src/programs/agent/common/events.js';
 import { readChecksums, recordChecksums } from '../../../src/programs/agent/observe/checksums.js';
 import { noteSnapshot } from '../../../src/programs/agent/observe/restart-note.js';

@@ -95,7 +95,7 @@ function recordedHost(host: DriverHost, recorder: Recorder): DriverHost {
     saveRecord: (record, done) =>
       recorder.call('saveRecord', record, () => host.saveRecord(record, recorder.input('saved', done))),
     publish: (report) => recorder.call('publish', report, () => host.publish(report)),
-    persist: (durable, observed) => recorder.call('persist', durable, () => host.persist(durable, observed)),
+    persist: (saved, observed) => recorder.call('persist', saved, () => host.persist(saved, observed)),
     log: (event) => host.log(event),
     decided: () => host.decided(),
   };

@@ -7,7 +7,7 @@ import type {
   RequestEnd,
 } from '../../../src/programs/agent/drive/peer-connection.js';
 import type { Transport } from '../../../src/programs/agent/drive/transport.js';
-import type { RespQuery } from '../../../src/programs/agent/observe/resp-connection.js';
+import type { RespQuery } from '../../../src/programs/agent/observe/link.js';
 import { type Observation, type Recording, summaryOf } from './record.js';
 import { type RecordedReply, replyTo } from './replies.js';
 import { Player } from './tape.js';
@@ -74,7 +74,7 @@ function playedHost(player: Player, driver: () => Driver<RespQuery>): DriverHost
       player.call('saveRecord', record);
     },
     publish: (report) => player.call('publish', report),
-    persist: (durable) => player.call('persist', durable),
+    persist: (saved) => player.call('persist', saved),
     log: () => {},
     decided: () => {},
   };

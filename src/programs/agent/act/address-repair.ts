@@ -5,7 +5,7 @@ import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
 import { type AddressRepairMemory, decideAddressRepair, type FormerAddressUse } from '../decide/address-change.js';
 import type { MemberAddress, ServerInfo } from '../decide/observed-state.js';
-import { isSentinelOutdated } from '../discovery/address-watch.js';
+import { isSentinelOutdated } from '../discovery/dns.js';
 import { Periodic } from '../drive/periodic.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';

@@ -12,11 +12,9 @@ import type { PodConfig } from '../decide/observed-state.js';
 import type { SentinelCertificate } from '../decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
 import { AGENT_LIMITS, type Link } from '../observe/link.js';
-import { announcedCertificate, runningCertificate } from '../observe/sentinels.js';
-import type { SocketTransport } from '../observe/transport.js';
-import { certificateFiles } from '../render/listen-directives.js';
-import { readCertificate } from '../tls/certificate.js';
-import { certificateIdIn, certificateRequirements, type TlsStore } from '../tls/tls-store.js';
+import { announcedCertificate, runningCertificate, type SocketTransport } from '../observe/transport.js';
+import { certificateFiles } from '../render/directives.js';
+import { certificateIdIn, certificateRequirements, readCertificate, type TlsStore } from '../tls/tls-store.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 const DAY_MS = 86_400_000;

@@ -9,7 +9,7 @@ import { pidFilePath, serverAddressesPath } from '../config/paths.js';
 import { busyReplyMs } from '../decide/down-after.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order, Substitute } from '../decide/orders.js';
-import { markSentinelCurrent } from '../discovery/address-watch.js';
+import { markSentinelCurrent } from '../discovery/dns.js';
 import type { EngineContainer } from '../observe/container.js';
 import type { ServerStart } from '../observe/state-file.js';
 import { redisConf } from '../render/redis-conf.js';

@@ -3,7 +3,7 @@ import type { AgentContext } from '../agent-context.js';
 import type { Order } from '../decide/orders.js';
 import type { OrderResults } from '../drive/results.js';
 import { Link } from '../observe/link.js';
-import { serverLink } from '../observe/servers.js';
+import { serverLink } from '../observe/transport.js';
 
 /**
  * A replica count that no topology reaches. A WAIT for this many replicas always times out, and `min-replicas-to-write`

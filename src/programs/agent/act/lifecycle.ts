@@ -7,7 +7,7 @@ import { remove } from '../common/files.js';
 import { pidFilePath } from '../config/paths.js';
 import type { ObservedState, SavedSentinelState, VolumeData } from '../decide/observed-state.js';
 import { NO_DATA } from '../decide/position.js';
-import type { DurableMemory } from '../decide/saved-memory.js';
+import type { SavedMemory } from '../decide/saved-memory.js';
 import { recordChecksums } from '../observe/checksums.js';
 import { type ContainerRun, EngineContainer } from '../observe/container.js';
 import { readIncarnation } from '../observe/incarnation.js';
@@ -15,7 +15,7 @@ import { readSentinelState, removeTemporaryFiles } from '../observe/sentinel-sta
 import { type SavedState, type ServerStart, StateFile } from '../observe/state-file.js';
 import { assertWritable, DataDirectory } from '../observe/volume.js';
 import type { WaitTracker } from '../report/log.js';
-import type { VolumeFacts } from './volume-facts.js';
+import type { VolumeFacts } from './volume-writes.js';
 
 /** The interval between attempts to use a volume that has failed. */
 const VOLUME_RETRY_MS = 5000;
@@ -98,12 +98,12 @@ export class Lifecycle {
    * Loads the state that was saved before the agent restarted. The state of a server or Sentinel is used only if that
    * process is still running. Call `poll()` first.
    */
-  loadState(): Partial<DurableMemory> {
-    const { durable = {}, server, sentinelToken } = this.saved;
+  loadState(): Partial<SavedMemory> {
+    const { memory = {}, server, sentinelToken } = this.saved;
     const sameServer = server !== undefined && server.token === this.redis.runningToken;
     const sameSentinel = sentinelToken !== undefined && sentinelToken === this.sentinel.runningToken;
     if (sameServer) this.data = server.data;
-    const { patient, ...ofServer } = durable;
+    const { patient, ...ofServer } = memory;
     // `patient` means that the Sentinel's down-after is raised. Without saved state for this Sentinel, assume that the
     // agent that started it has raised down-after, or was about to.
     const hasRaisedDownAfter = sameSentinel ? patient : true;
@@ -111,7 +111,7 @@ export class Lifecycle {
     return { ...(sameServer && ofServer), ...(isKnown && { patient: hasRaisedDownAfter }) };
   }
 
-  saveState(durable: DurableMemory, observed: ObservedState): void {
+  saveState(memory: SavedMemory, observed: ObservedState): void {
     const { saved } = this;
     let { server } = saved;
     const serverToken = this.redis.runningToken;
@@ -127,8 +127,8 @@ export class Lifecycle {
     if (hasLoaded) this.waiting.clear(START_WAIT_KEY);
     const blameless = hasLoaded ? undefined : saved.blameless;
     const same = server === saved.server && sentinelToken === saved.sentinelToken;
-    if (!same || durable !== saved.durable || blameless !== saved.blameless) {
-      this.write({ ...saved, durable, server, sentinelToken, blameless });
+    if (!same || memory !== saved.memory || blameless !== saved.blameless) {
+      this.write({ ...saved, memory, server, sentinelToken, blameless });
     }
   }
 

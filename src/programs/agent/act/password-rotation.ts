@@ -3,13 +3,14 @@ import { ask } from '../../../redis/connection.js';
 import type { Outcome, OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
-import { loginOf } from '../auth/accounts.js';
-import { type MountedPassword, type Passwords, readSecret } from '../auth/passwords.js';
+import { type Accounts, loginOf } from '../auth/accounts.js';
+import { type MountedPassword, type Passwords, readSecret, type UserPasswords } from '../auth/passwords.js';
 import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
 import type { PasswordProcess, PasswordStepName } from '../decide/password.js';
 import { PasswordDriver, type PasswordHost, type PasswordReply } from '../drive/password.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
+import { Periodic } from '../drive/periodic.js';
 import { AGENT_LIMITS, type Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
 import type { SentinelOrders } from './sentinel-orders.js';
@@ -208,5 +209,102 @@ export class PasswordRotation implements PasswordHost {
       flags('SENTINELS', sentinelPeers),
     ];
     void Promise.all(all).then((flagLists) => done(flagLists.flat().includes('s_down')));
+  }
+}
+
+/** The interval at which the users' mounted Secrets are read. */
+const SECRET_POLL_MS = 1000;
+/**
+ * Updates this pod's server and Sentinel when the password in a user's own Secret changes. Both then accept the new and
+ * the previous password. The pod never logs in as such a user, so it has no login of its own to switch.
+ */
+export class UserPasswordRotation {
+  private readonly schedule = new Periodic(SECRET_POLL_MS);
+  /** The users whose current passwords the server or the Sentinel has not yet acknowledged. */
+  private readonly pending: Readonly<Record<PasswordProcess, Set<string>>> = { server: new Set(), sentinel: new Set() };
+  private readonly faults = new Map<string, string | undefined>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly userPasswords: UserPasswords,
+    private readonly accounts: Accounts,
+    private readonly transport: SocketTransport,
+  ) {
+    this.poll();
+  }
+
+  /** The rotation state, by user. */
+  get states(): Readonly<Record<string, PasswordStatus>> {
+    return Object.fromEntries(this.userPasswords.users.map((user) => [user, this.stateOf(user)]));
+  }
+
+  /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
+  tick(now: number): number {
+    if (this.schedule.startIfDue(now)) {
+      this.poll();
+      for (const part of this.parts()) this.apply(part);
+    }
+    return this.schedule.due;
+  }
+
+  private stateOf(user: string): PasswordStatus {
+    const count = this.userPasswords.hashesOf(user).length;
+    if (count === 0) return { state: 'missing', text: 'no password' };
+    if (count === 1) return { state: 'stable', text: 'one password' };
+    const isPending = this.parts().some((part) => this.pending[part].has(user));
+    return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
+  }
+
+  private poll(): void {
+    const { log, settings } = this.context;
+    try {
+      for (const { user, changed, fault } of this.userPasswords.refresh()) {
+        this.logProblem(user, fault);
+        if (!changed) continue;
+        for (const part of this.parts()) this.pending[part].add(user);
+        if (this.userPasswords.hashesOf(user).length > 1)
+          log(event('user-password-changed', { user, accepted: 'both' }));
+      }
+    } catch {
+      log(
+        event(
+          'error',
+          {},
+          `volume: the passwords in ${settings.passwordsDir} cannot be written, so the previous passwords stay in use`,
+        ),
+      );
+    }
+  }
+
+  /** Logs each problem once. */
+  private logProblem(user: string, fault: string | undefined): void {
+    if (this.faults.get(user) === fault) return;
+    this.faults.set(user, fault);
+    if (fault === undefined) return;
+    const rest =
+      this.userPasswords.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
+    this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
+  }
+
+  private parts(): PasswordProcess[] {
+    const { hasServer, hasSentinel } = this.context.plan;
+    return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+  }
+
+  /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
+  private apply(part: PasswordProcess): void {
+    const { plan } = this.context;
+    const link = part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
+    for (const user of this.pending[part]) {
+      const command = this.accounts.userPasswordCommand(user);
+      link?.ask(
+        command,
+        ({ kind }) => {
+          if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
+            this.pending[part].delete(user);
+        },
+        REQUEST_TIMEOUT_MS,
+      );
+    }
   }
 }

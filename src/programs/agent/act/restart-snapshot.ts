@@ -6,7 +6,7 @@ import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
 import { SNAPSHOT } from '../observe/data-files.js';
 import { noteNoSnapshot, noteSnapshot } from '../observe/restart-note.js';
-import type { ServerConnections } from '../observe/servers.js';
+import type { ServerConnections } from '../observe/transport.js';
 import type { Lifecycle } from './lifecycle.js';
 
 const COMMAND_TIMEOUT_MS = 1000;

@@ -8,7 +8,7 @@ import { readText, replaceFile } from '../common/files.js';
 import type { OrderResult } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import { Link } from '../observe/link.js';
-import { serverLink } from '../observe/servers.js';
+import { serverLink } from '../observe/transport.js';
 import { CLOSED_PORT } from '../render/redis-conf.js';
 import { resultOf } from './result-of.js';
 

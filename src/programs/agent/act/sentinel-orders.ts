@@ -5,7 +5,7 @@ import { loginOf } from '../auth/accounts.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
 import type { OutcomeCallback } from '../observe/link.js';
-import type { SentinelConnections } from '../observe/sentinels.js';
+import type { SentinelConnections } from '../observe/transport.js';
 
 const COMMAND_TIMEOUT_MS = 1000;
 /** The timeout for commands that make a Sentinel save its configuration file. */

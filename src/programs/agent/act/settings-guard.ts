@@ -19,7 +19,7 @@ import {
 import { Periodic } from '../drive/periodic.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
-import { quoted } from '../render/quoted.js';
+import { quoted } from '../render/directives.js';
 import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;

@@ -1,6 +1,6 @@
 import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../drive/periodic.js';
-import type { ServerConnections } from '../observe/servers.js';
+import type { ServerConnections } from '../observe/transport.js';
 import type { DataDirectory } from '../observe/volume.js';
 
 const CHECK_INTERVAL_MS = 2000;

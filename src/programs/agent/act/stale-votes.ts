@@ -4,7 +4,7 @@ import type { AgentEvent } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import type { StaleVotesObservation } from '../decide/stale-votes.js';
 import { StaleVotesDriver, type StaleVotesHost } from '../drive/stale-votes.js';
-import type { SentinelConnections } from '../observe/sentinels.js';
+import type { SentinelConnections } from '../observe/transport.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 

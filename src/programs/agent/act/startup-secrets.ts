@@ -2,8 +2,7 @@ import { NO_SECRET, Passwords, readSecret } from '../auth/passwords.js';
 import { event } from '../common/events.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { log, type WaitTracker } from '../report/log.js';
-import { isValidFor, readCertificate } from '../tls/certificate.js';
-import { certificateRequirements, dialsTls, TlsStore } from '../tls/tls-store.js';
+import { certificateRequirements, dialsTls, isValidFor, readCertificate, TlsStore } from '../tls/tls-store.js';
 
 /** The interval at which a missing or invalid Secret is read again at startup. */
 const SECRET_RETRY_MS = 500;

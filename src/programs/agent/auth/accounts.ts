@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { PasswordProcess } from '../decide/password.js';
-import { type ActivePasswords, authDirectives, type Login } from '../render/auth-directives.js';
-import { hashOf } from './passwords.js';
-import type { UserPasswords } from './user-passwords.js';
+import { type ActivePasswords, authDirectives, type Login } from '../render/directives.js';
+import { hashOf, type UserPasswords } from './passwords.js';
 
 /** The ACL templates in the configuration directory. They list users and permissions, but no passwords. */
 const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {

@@ -1,22 +1,19 @@
 import { announceSentinelPromotion, decideAnnouncement } from './announcement.js';
-import { decideBusyLoop } from './busy-loop.js';
 import { decideClientRedirect } from './client-redirect.js';
 import { decideDownAfter } from './down-after.js';
 import { decideFailover } from './failover.js';
 import { decideFence } from './fence.js';
 import { decideForcedPromotion } from './forced-promotion.js';
-import { decideHang } from './hang.js';
+import { decideBusyLoop, decideHang } from './hang.js';
 import { decideIncarnationId } from './incarnation-id.js';
-import { decideLease } from './lease.js';
+import { decideLease, decideNodeLoss, isNodeLost } from './lease.js';
 import { decideMaintenance } from './maintenance.js';
 import { decideMember, memberOf } from './member.js';
 import type { Memory } from './memory.js';
-import { decideNodeLoss, isNodeLost } from './node-loss.js';
 import type { ObservedState } from './observed-state.js';
 import { idle } from './orders.js';
 import { decidePause, type PauseReason, withPauseResult } from './pause.js';
-import { withPromotedSentinel } from './receiving/promotion.js';
-import { decideReceiving, isPhaseUndecided } from './receiving/receiving.js';
+import { decideReceiving, isPhaseUndecided, withPromotedSentinel } from './receiving/receiving.js';
 import { holdStart } from './receiving/writer.js';
 import { isWritable } from './reports.js';
 import { awaitsFirstSync, decideRestart, hasOverwrittenFile } from './restart.js';
@@ -58,7 +55,7 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
   const { pausedAt } = memory.pause;
   memory.nodeLoss = round.add('node-loss', decideNodeLoss(observed, memory.nodeLoss, nextNumber));
   const hasVotes = memory.failover.attempt?.votes?.outcome === 'won';
-  const progress = { own, isFenced: memory.durable.fenced, hasVotes, pausedAt };
+  const progress = { own, isFenced: memory.saved.fenced, hasVotes, pausedAt };
   memory.switchover = round.add('switchover', decideSwitchover(observed, memory.switchover, progress));
 
   let member = memberOf(observed, memory.member);
@@ -74,8 +71,8 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
     if (ballot || choice) member = { ...member, ballot: ballot ?? member.ballot, choice };
   }
   const isStopping = observed.stopRequestedAt !== undefined || memory.switchover.stopping !== undefined;
-  const isUnloaded = awaitsFirstSync(observed, memory.durable.restart);
-  const hasLostFile = hasOverwrittenFile(observed, memory.durable.restart);
+  const isUnloaded = awaitsFirstSync(observed, memory.saved.restart);
+  const hasLostFile = hasOverwrittenFile(observed, memory.saved.restart);
   memory.member = decideMember(
     observed,
     memory.member,
@@ -97,44 +94,44 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
   const { report, isDeposed } = memory.member;
   if (round.hasOrdered('start-server')) {
     const { substitute } = memory.start;
-    memory.durable = { ...memory.durable, seenAsMaster: false, fenced: false, restart: substitute && { substitute } };
+    memory.saved = { ...memory.saved, seenAsMaster: false, fenced: false, restart: substitute && { substitute } };
   }
   const isMoving = isDeposed === true || pausesWrites(memory.switchover);
   Object.assign(
     memory,
-    round.add('fence', decideFence(observed, { fence: memory.fence, durable: memory.durable }, !isMoving)),
+    round.add('fence', decideFence(observed, { fence: memory.fence, saved: memory.saved }, !isMoving)),
   );
-  const mayWrite = !isMoving && !memory.durable.fenced;
+  const mayWrite = !isMoving && !memory.saved.fenced;
   const { lease, mustFence } = round.add(
     'lease',
     decideLease(observed, memory.lease, memory.fence, mayWrite, nextNumber),
   );
   memory.lease = lease;
-  if (mustFence) memory.durable = { ...memory.durable, fenced: true };
+  if (mustFence) memory.saved = { ...memory.saved, fenced: true };
   memory.pause = round.add('pause', decidePause(observed, memory.pause, pauseReason(memory), nextNumber));
   const paused = memory.pause.mayBePaused;
-  if (paused !== memory.durable.paused) memory.durable = { ...memory.durable, paused };
+  if (paused !== memory.saved.paused) memory.saved = { ...memory.saved, paused };
 
   const writableEpoch = report?.isLeading && !paused ? report.term.epoch : undefined;
-  const maintained = { maintenance: memory.maintenance, durable: memory.durable };
+  const maintained = { maintenance: memory.maintenance, saved: memory.saved };
   Object.assign(memory, round.add('maintenance', decideMaintenance(observed, maintained, writableEpoch)));
-  const restart = round.add('restart', decideRestart(observed, memory.durable.restart));
-  if (restart !== memory.durable.restart) memory.durable = { ...memory.durable, restart };
+  const restart = round.add('restart', decideRestart(observed, memory.saved.restart));
+  if (restart !== memory.saved.restart) memory.saved = { ...memory.saved, restart };
   const state = {
     own: report,
     isUnloaded: awaitsFirstSync(observed, restart),
     hasLostFile: hasOverwrittenFile(observed, restart),
     isStopping: memory.switchover.stopping !== undefined,
   };
-  memory.hang = round.add('hang', decideHang(observed, memory.hang, memory.durable.seenAsMaster, state));
+  memory.hang = round.add('hang', decideHang(observed, memory.hang, memory.saved.seenAsMaster, state));
   if (round.hasOrdered('save-incarnation')) return;
   memory.incarnationId = round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));
 }
 
-function pauseReason({ switchover, member, durable }: Memory): PauseReason | undefined {
+function pauseReason({ switchover, member, saved }: Memory): PauseReason | undefined {
   if (pausesWrites(switchover)) return 'switchover';
   if (member.isDeposed) return 'deposed';
-  return durable.fenced ? 'fenced' : undefined;
+  return saved.fenced ? 'fenced' : undefined;
 }
 
 function superviseSentinel(observed: ObservedState, memory: NextMemory, round: Round): void {
@@ -144,13 +141,13 @@ function superviseSentinel(observed: ObservedState, memory: NextMemory, round: R
     return;
   }
   memory.clientRedirect = round.add('client-redirect', decideClientRedirect(observed, memory.clientRedirect));
-  const watched = { sentinel: memory.sentinel, durable: memory.durable };
+  const watched = { sentinel: memory.sentinel, saved: memory.saved };
   const step =
     memory.clientRedirect.isSentinelStopped && observed.sentinel.state === 'waiting'
       ? idle(watched, 'the local Sentinel stays stopped, because the other side of the partition may have a master')
       : decideSentinel(withPromotedSentinel(observed), watched);
   Object.assign(memory, round.add('sentinel', step));
-  const { patient: isPatient, seenAsMaster: isMaster } = memory.durable;
+  const { patient: isPatient, seenAsMaster: isMaster } = memory.saved;
   const state = { isPatient, isMaster, isNodeLost: isNodeLost(memory.nodeLoss) };
   memory.downAfter = round.add('down-after', decideDownAfter(observed, memory.downAfter, state));
   memory.busyLoop = round.add('busy-loop', decideBusyLoop(observed, memory.busyLoop));

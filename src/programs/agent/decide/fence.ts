@@ -1,7 +1,7 @@
 import { event } from '../common/events.js';
 import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
-import type { DurableMemory } from './saved-memory.js';
+import type { SavedMemory } from './saved-memory.js';
 import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The interval at which the agent checks that replicas confirm writes. */
@@ -46,7 +46,7 @@ export interface FenceMemory {
 
 export interface FenceState {
   readonly fence: FenceMemory;
-  readonly durable: DurableMemory;
+  readonly saved: SavedMemory;
 }
 
 /**
@@ -75,25 +75,25 @@ export interface FenceState {
  */
 export function decideFence(observed: ObservedState, memory: FenceState, noSwitchover: boolean): Step<FenceState> {
   const { plan, now } = observed;
-  const { fence, durable } = memory;
+  const { fence, saved } = memory;
   if (!(plan.strict || plan.detectNodeLoss) || plan.holdsReplies || plan.minReplicas === 0)
     return { memory, orders: [], needs: {}, why: 'fencing is off in this topology' };
   const info = runningInfo(observed);
   if (!info) return { memory: cleared(memory), orders: [], needs: {}, why: 'no server' };
   if (info.role !== 'master') {
-    if (!durable.fenced) return { memory: cleared(memory), orders: [], needs: {}, why: 'not master' };
+    if (!saved.fenced) return { memory: cleared(memory), orders: [], needs: {}, why: 'not master' };
     return liftFence(memory, 'no longer master');
   }
   // A switchover has its own, longer pause of writes.
   if (!noSwitchover) {
     return {
-      memory: durable.fenced ? lifted(memory) : cleared(memory),
+      memory: saved.fenced ? lifted(memory) : cleared(memory),
       orders: [],
       needs: {},
       why: 'a switchover is in progress',
     };
   }
-  if (durable.fenced) return whileFenced(observed, memory, info);
+  if (saved.fenced) return whileFenced(observed, memory, info);
   const confirmed = confirmingReplicas(observed, info);
   if (confirmed.replicas >= plan.minReplicas)
     return { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
@@ -108,7 +108,7 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
   if (answering >= majority(plan.sentinels.length)) {
     // The Sentinels are polled again after the interval, because a partition can start at any time.
     return {
-      memory: { fence: { sentinelsRepliedAt: now }, durable },
+      memory: { fence: { sentinelsRepliedAt: now }, saved },
       orders: [],
       needs,
       why: majorityReplies,
@@ -117,7 +117,7 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
   }
   if (now - unconfirmedSince < SENTINEL_REPLY_TIMEOUT_MS || confirmed.askedAt < unconfirmedSince) {
     return {
-      memory: { fence: { unconfirmedSince }, durable },
+      memory: { fence: { unconfirmedSince }, saved },
       orders: [],
       needs: { confirmed: 0, sentinels: now - unconfirmedSince, own: CONFIRM_INTERVAL_MS },
       why: 'too few replicas confirm writes; querying the Sentinels',
@@ -129,12 +129,12 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
 
 function fenceMaster(
   { plan, now }: ObservedState,
-  { durable }: FenceState,
+  { saved }: FenceState,
   answering: number,
   reason: string,
 ): Step<FenceState> {
   return {
-    memory: { fence: { fencedAt: now }, durable: { ...durable, fenced: true } },
+    memory: { fence: { fencedAt: now }, saved: { ...saved, fenced: true } },
     orders: [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
@@ -189,7 +189,7 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
     !isSuspectedDown(observed, since);
   if ((isSafe && majoritySeesUp) || isPastReconnectGrace) return liftFence(memory, 'no longer isolated');
   return {
-    memory: { fence: { fencedAt, replicasConnectedSince }, durable: memory.durable },
+    memory: { fence: { fencedAt, replicasConnectedSince }, saved: memory.saved },
     orders: [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
@@ -250,6 +250,6 @@ function cleared(memory: FenceState): FenceState {
   return Object.keys(memory.fence).length === 0 ? memory : { ...memory, fence: {} };
 }
 
-function lifted({ durable }: FenceState): FenceState {
-  return { fence: {}, durable: { ...durable, fenced: false } };
+function lifted({ saved }: FenceState): FenceState {
+  return { fence: {}, saved: { ...saved, fenced: false } };
 }

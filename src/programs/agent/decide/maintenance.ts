@@ -2,7 +2,7 @@ import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
 import { awaitsFirstSync } from './restart.js';
-import type { DurableMemory } from './saved-memory.js';
+import type { SavedMemory } from './saved-memory.js';
 import { freshView, infoAt, isDetached, runningInfo } from './views.js';
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */
@@ -61,7 +61,7 @@ export interface MaintenanceMemory {
 
 export interface MaintenanceState {
   readonly maintenance: MaintenanceMemory;
-  readonly durable: DurableMemory;
+  readonly saved: SavedMemory;
 }
 
 /**
@@ -92,7 +92,7 @@ export function decideMaintenance(
         ? memory.maintenance
         : { ...memory.maintenance, role: undefined, file: undefined };
     return {
-      memory: { maintenance, durable: memory.durable },
+      memory: { maintenance, saved: memory.saved },
       orders: [],
       needs: { own: CATCH_UP_POLL_MS },
       why: 'no server is running',
@@ -105,7 +105,7 @@ export function decideMaintenance(
 
 function maintainMaster(
   observed: ObservedState,
-  { maintenance, durable }: MaintenanceState,
+  { maintenance, saved }: MaintenanceState,
   info: ServerInfo,
   writableEpoch: number | undefined,
 ): Step<MaintenanceState> {
@@ -143,7 +143,7 @@ function maintainMaster(
   }
   const memory: MaintenanceState = {
     maintenance: { role: 'master', file: file.holds, mark },
-    durable: durable.seenAsMaster ? durable : { ...durable, seenAsMaster: true },
+    saved: saved.seenAsMaster ? saved : { ...saved, seenAsMaster: true },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
   return { memory, orders, needs: { own: STEADY_POLL_MS, sentinels }, why, log };
@@ -161,7 +161,7 @@ function isEpochPropagating({ now, plan, sentinels }: ObservedState): boolean {
 
 function maintainReplica(
   observed: ObservedState,
-  { maintenance, durable }: MaintenanceState,
+  { maintenance, saved }: MaintenanceState,
   info: ServerInfo,
 ): Step<MaintenanceState> {
   const orders: Order[] = [];
@@ -171,8 +171,8 @@ function maintainReplica(
   const needs: PollNeeds = { own: pollMs, nearest: STEADY_POLL_MS };
   let { raisedAt } = maintenance;
   // The AOF stays up to date until a sync begins. A partial resync begins as soon as the server has a master.
-  const mayResume = durable.restart?.substitute === 'snapshot' && !isDetached(info, observed.plan.me);
-  const isUnchanged = awaitsFirstSync(observed, durable.restart) && !mayResume;
+  const mayResume = saved.restart?.substitute === 'snapshot' && !isDetached(info, observed.plan.me);
+  const isUnchanged = awaitsFirstSync(observed, saved.restart) && !mayResume;
   const file = trackDataFile(observed.plan, maintenance, isUnchanged ? { ...info, isOnDisk: true } : info, inSync);
   orders.push(...file.orders);
   if (inSync) {
@@ -190,7 +190,7 @@ function maintainReplica(
       file: file.holds,
       raisedAt,
     },
-    durable: durable.seenAsMaster ? { ...durable, seenAsMaster: false } : durable,
+    saved: saved.seenAsMaster ? { ...saved, seenAsMaster: false } : saved,
   };
   return { memory, orders, needs, why: inSync ? 'replica in sync' : 'replica not in sync', log };
 }

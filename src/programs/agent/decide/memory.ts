@@ -1,28 +1,26 @@
 import { type Ballot, type Choice, NO_BALLOT } from '../protocol/state.js';
 import type { AnnouncementMemory, SentinelPromotionMemory } from './announcement.js';
-import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS } from './busy-loop.js';
 import type { ClientRedirectMemory } from './client-redirect.js';
 import type { ElectionReason } from './detection.js';
 import type { DownAfterMemory } from './down-after.js';
 import type { FenceMemory } from './fence.js';
-import type { HangMemory } from './hang.js';
+import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS, type HangMemory } from './hang.js';
 import type { IncarnationIdMemory } from './incarnation-id.js';
-import type { LeaseMemory } from './lease.js';
+import type { LeaseMemory, NodeLossMemory } from './lease.js';
 import type { MaintenanceMemory } from './maintenance.js';
-import type { NodeLossMemory } from './node-loss.js';
 import type { AgentReport } from './observed-state.js';
 import type { PauseMemory } from './pause.js';
 import type { FeederOrderMemory } from './receiving/order-steps.js';
 import type { RoleMemory } from './role.js';
-import type { DurableMemory } from './saved-memory.js';
-import type { SentinelMemory } from './sentinel-start.js';
+import type { SavedMemory } from './saved-memory.js';
+import type { SentinelMemory } from './sentinel.js';
 import type { VoteRequest } from './sentinel-votes.js';
 import type { StartMemory } from './start.js';
 import type { SwitchoverMemory } from './switchover.js';
 
 /** The state that the agent's decision functions keep between runs. Only `durable` survives a restart of the agent. */
 export interface Memory {
-  readonly durable: DurableMemory;
+  readonly saved: SavedMemory;
   /** The last number that was given to an order. Orders are numbered so that their results can be looked up. */
   readonly numbers: number;
   readonly member: MemberMemory;
@@ -46,9 +44,9 @@ export interface Memory {
   readonly receiving: ReceivingMemory;
 }
 
-export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
+export function newMemory(saved: Partial<SavedMemory> = {}): Memory {
   return {
-    durable: { seenAsMaster: false, fenced: false, paused: false, patient: false, ...durable },
+    saved: { seenAsMaster: false, fenced: false, paused: false, patient: false, ...saved },
     numbers: 0,
     member: { ballot: NO_BALLOT, role: {} },
     failover: {},
@@ -57,7 +55,7 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     sentinelPromotion: {},
     start: {},
     maintenance: {},
-    pause: { mayBePaused: durable.paused ?? false },
+    pause: { mayBePaused: saved.paused ?? false },
     fence: {},
     lease: {},
     nodeLoss: {},

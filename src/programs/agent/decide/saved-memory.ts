@@ -1,7 +1,7 @@
 import type { RestartMemory } from './restart.js';
 
 /** The state that survives a restart of the agent. It is stored in the pod's in-memory volume. */
-export interface DurableMemory {
+export interface SavedMemory {
   /** Whether the server was master when it was last observed. */
   readonly seenAsMaster: boolean;
   /** Whether the master is isolated, so that its writes must stay paused. */

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { MemberAddress } from '../decide/observed-state.js';
-import type { FormerAddresses } from './address-watch.js';
+import type { FormerAddresses } from './dns.js';
 
 /**
  * Translates between the two forms of a member's address. Members are addressed by hostname with TLS and by IP address

@@ -4,7 +4,7 @@ import { type Decision, newMemory, decide as realDecide } from '../decide/agent.
 import type { Memory } from '../decide/memory.js';
 import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
-import type { DurableMemory } from '../decide/saved-memory.js';
+import type { SavedMemory } from '../decide/saved-memory.js';
 import type { EpochRecord } from '../protocol/state.js';
 import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
 import { LeaseTracker } from './lease-tracker.js';
@@ -52,7 +52,7 @@ export interface DriverHost {
   /** Sends the report to all connected agents, and to each agent that connects later. */
   publish(report: AgentReport): void;
   /** Saves the state that must survive a restart of the agent. */
-  persist(durable: DurableMemory, observed: ObservedState): void;
+  persist(saved: SavedMemory, observed: ObservedState): void;
   log(event: AgentEvent): void;
   /** Called each time the decision functions have run and their orders have been issued. */
   decided(): void;
@@ -65,7 +65,7 @@ export interface DriverProps<Query> {
   /** The initial values of the observed fields that `host` keeps up to date. */
   readonly observed: Omit<ObservedState, DriverFields>;
   /** The state that the previous agent process saved before it exited. */
-  readonly savedMemory: Partial<DurableMemory>;
+  readonly savedMemory: Partial<SavedMemory>;
   /**
    * Stores the topology's phase and data set ID, and fetches those of the other members.
    * @default - the topology counts as active, and has no data set ID
@@ -197,7 +197,7 @@ export class Driver<Query> {
     }
     for (const event of decision.log) host.log(event);
     for (const order of decision.orders) this.execute(order);
-    host.persist(this.memory.durable, observed);
+    host.persist(this.memory.saved, observed);
     host.decided();
     this.scheduler.decided(decision, now, due);
     this.leases.expectWithin(decision.needs.lease, now);

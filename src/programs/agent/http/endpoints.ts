@@ -5,7 +5,7 @@ import type { Agent } from '../agent.js';
 import type { Clock } from '../common/clock.js';
 import { awaitsElection } from '../decide/agent.js';
 import { runningInfo } from '../decide/views.js';
-import type { DiskUsageGauge } from '../observe/disk-usage.js';
+import type { DiskUsageGauge } from '../observe/monitors.js';
 import type { WaitTracker } from '../report/log.js';
 import { whyNotReady } from '../report/readiness.js';
 import type { DualModeListener } from '../tls/dual-mode-listener.js';
@@ -95,7 +95,7 @@ export function createEndpoints(
         now: clock.now(),
         incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
-        fenced: memory.durable.fenced,
+        fenced: memory.saved.fenced,
         isSwitchingOver: memory.switchover.current !== undefined,
         switchovers: memory.switchover.results,
         isCandidate: awaitsElection(memory),
@@ -129,7 +129,7 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
   return {
     master:
       info?.role === 'master' ? { replicasInSync: replicasInSync(observed, info), minReplicas, refusal } : undefined,
-    isFenced: memory.durable.fenced,
+    isFenced: memory.saved.fenced,
     workload: info && workload?.history.status(clock.now()),
     volume: volume?.last,
     certificate: agent.renewal?.status,

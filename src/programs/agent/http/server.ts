@@ -13,9 +13,8 @@ import {
 import type { IncarnationEndpoint } from '../observe/incarnation.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
 import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
-import { serveIncarnation } from './incarnation.js';
 import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
-import { type SwitchoverEndpoint, serveSwitchover } from './switchover.js';
+import { type SwitchoverEndpoint, serveIncarnation, serveSwitchover } from './signed-requests.js';
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { readText, replaceFile } from '../common/files.js';
 import type { VolumeData } from '../decide/observed-state.js';
 import type { Substitute } from '../decide/orders.js';
-import type { DurableMemory } from '../decide/saved-memory.js';
+import type { SavedMemory } from '../decide/saved-memory.js';
 import type { LoadFailure } from './volume.js';
 
 /** One start of the server. */
@@ -23,7 +23,7 @@ export interface ServerRun extends ServerStart {
 }
 
 export interface SavedState {
-  readonly durable?: Partial<DurableMemory>;
+  readonly memory?: Partial<SavedMemory>;
   readonly server?: ServerRun;
   /** The last failure to load the data files. */
   readonly failure?: LoadFailure;

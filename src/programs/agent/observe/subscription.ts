@@ -6,7 +6,7 @@ import type { MemberAddress } from '../decide/observed-state.js';
 import type { MemberNames } from '../discovery/member-names.js';
 import { nextDue } from '../drive/periodic.js';
 import { Link, type LinkProps } from './link.js';
-import { serverLink } from './servers.js';
+import { serverLink } from './transport.js';
 
 /** The Sentinel events that can indicate a change of master. */
 const SENTINEL_CHANNELS = [

@@ -10,7 +10,7 @@ import type { AgentContext } from '../agent-context.js';
 import { listedUsers } from '../auth/accounts.js';
 import { Periodic } from '../drive/periodic.js';
 import { Link } from './link.js';
-import { type ServerConnections, serverLink } from './servers.js';
+import { type ServerConnections, serverLink } from './transport.js';
 
 /** The interval between readings while no client requests the status or the metrics. */
 const READING_INTERVAL_MS = 60_000;

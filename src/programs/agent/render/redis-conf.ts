@@ -1,8 +1,6 @@
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
-import type { Login } from './auth-directives.js';
-import { listenDirectives } from './listen-directives.js';
-import { quoted } from './quoted.js';
+import { type Login, listenDirectives, quoted } from './directives.js';
 
 /**
  * A port on which nothing listens. `REPLICAOF` with the server's own address and this port makes the server a replica

@@ -1,9 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
-import type { Login } from './auth-directives.js';
-import { listenDirectives } from './listen-directives.js';
-import { quoted } from './quoted.js';
+import { type Login, listenDirectives, quoted } from './directives.js';
 
 export interface SentinelConfInput {
   /**

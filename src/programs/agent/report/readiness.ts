@@ -95,7 +95,7 @@ function sentinel({ plan, sentinels }: ObservedState, now: number): string | und
 function master(observed: ObservedState, memory: Memory, now: number): NotReady | undefined {
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
-  if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
+  if (memory.saved.fenced) return certain('the master is isolated, and its writes are paused');
   if (pausesWrites(memory.switchover)) return certain('a switchover is in progress');
   if (memory.member.isDeposed) return certain('another master is being elected');
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);

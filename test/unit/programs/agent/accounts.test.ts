@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Accounts, agentCredentials, listedUsers, loginOf } from '../../../../src/programs/agent/auth/accounts.js';
-import { UserPasswords } from '../../../../src/programs/agent/auth/user-passwords.js';
+import { UserPasswords } from '../../../../src/programs/agent/auth/passwords.js';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../../src/redis/internal-users.js';
 import { temporary } from '../../../support/agent/engine.js';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ClockSkewMonitor, skewFromMedian } from '../../../../src/programs/agent/observe/clock-skew.js';
 import type { OutcomeCallback } from '../../../../src/programs/agent/observe/link.js';
-import type { ServerConnections } from '../../../../src/programs/agent/observe/servers.js';
+import { ClockSkewMonitor, skewFromMedian } from '../../../../src/programs/agent/observe/monitors.js';
+import type { ServerConnections } from '../../../../src/programs/agent/observe/transport.js';
 import { testContext } from '../../../support/agent/test-context.js';
 import { sleep, until } from '../../../support/agent/wait.js';
 

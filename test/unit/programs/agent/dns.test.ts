@@ -5,8 +5,9 @@ import {
   awaitAddressChange,
   isSentinelOutdated,
   readFormerAddresses,
-} from '../../../../src/programs/agent/discovery/address-watch.js';
-import { resolveMembers, writeHosts } from '../../../../src/programs/agent/discovery/dns.js';
+  resolveMembers,
+  writeHosts,
+} from '../../../../src/programs/agent/discovery/dns.js';
 import { memberNamesOf } from '../../../../src/programs/agent/discovery/member-names.js';
 import { temporary } from '../../../support/agent/engine.js';
 

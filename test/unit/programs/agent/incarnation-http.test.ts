@@ -5,7 +5,7 @@ import { INCARNATION_PATH, type IncarnationStatus, SIGNATURE_HEADER } from '../.
 import { IncarnationDriver } from '../../../../src/programs/agent/drive/incarnation.js';
 import { LongPolls } from '../../../../src/programs/agent/http/long-polls.js';
 import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
-import type { ActivePasswords } from '../../../../src/programs/agent/render/auth-directives.js';
+import type { ActivePasswords } from '../../../../src/programs/agent/render/directives.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { observedState } from '../../../support/agent/observed-state.js';
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Lifecycle } from '../../../../src/programs/agent/act/lifecycle.js';
-import { VolumeFacts } from '../../../../src/programs/agent/act/volume-facts.js';
+import { VolumeFacts } from '../../../../src/programs/agent/act/volume-writes.js';
 import { pidFilePath } from '../../../../src/programs/agent/config/paths.js';
 import { UNKNOWN_POSITION } from '../../../../src/programs/agent/decide/position.js';
 import { WaitTracker } from '../../../../src/programs/agent/report/log.js';
@@ -17,7 +17,7 @@ it.each<[string, string | undefined, string, boolean | undefined]>([
   const context = testContext(['127.0.0.1']);
   const { runDir, dataDir } = context.settings;
   mkdirSync(runDir, { recursive: true });
-  const notes = { durable: { patient: false }, sentinelToken: noted };
+  const notes = { memory: { patient: false }, sentinelToken: noted };
   writeFileSync(join(runDir, 'agent.json'), JSON.stringify(notes));
   if (runs) writeFileSync(join(runDir, 'sentinel.running'), `${runs}\nRedis server v=7.0.15\n`);
   const lifecycle = new Lifecycle(

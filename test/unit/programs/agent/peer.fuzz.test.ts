@@ -6,8 +6,8 @@ import type { Contact } from '../../../../src/programs/agent/decide/observed-sta
 import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/member-names.js';
 import { PeerPoller } from '../../../../src/programs/agent/drive/peer.js';
 import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/peer-state.js';
-import { RespConnection } from '../../../../src/programs/agent/observe/resp-connection.js';
-import { serverQueries } from '../../../../src/programs/agent/observe/servers.js';
+import { RespConnection } from '../../../../src/programs/agent/observe/link.js';
+import { serverQueries } from '../../../../src/programs/agent/observe/transport.js';
 import { FakeServer } from '../../redis/server.js';
 
 /** Polls a fake server that responds to INFO with `answer`, and returns the observed state after the first result. */

@@ -22,10 +22,9 @@ import {
   waitOrRefuse,
 } from './order-steps.js';
 import { save } from './phase.js';
-import { executeReplace, replacedKeys, whyNotReplaceLocal } from './replace.js';
-import { beginRestore, withMissed } from './restore.js';
+import { beginRestore, executeReplace, replacedKeys, whyNotReplaceLocal, withMissed } from './restore.js';
 import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
-import { asPromoting, executeWriterOrder, isWriterOrder } from './writer-orders.js';
+import { asPromoting, executeWriterOrder, isWriterOrder } from './writer.js';
 
 /**
  * The maximum time that the agent takes to reply to an order from the process that imports data. If a promotion takes

@@ -7,15 +7,15 @@ import {
   type LoadRecord,
   type ReplacedData,
 } from '../../../../contract/receiving.js';
+import { whyNotReplace } from '../../../../contract/replacement.js';
 import { isMajority } from '../../protocol/membership.js';
 import type { Position } from '../../protocol/position.js';
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import { recentReports } from '../reports.js';
 import { freshInfo, localServer } from '../views.js';
-import { type OrderContext, type OrderOf, type OrderStep, reply, waitOrRefuse } from './order-steps.js';
+import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
 import { save } from './phase.js';
-import { whyNotReplaceLocal } from './replace.js';
 import { headOf, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /**
@@ -64,7 +64,7 @@ export function decideRestore(observed: ReceivingState): Step<undefined> {
   const begun = restoring.find((peer) => isCurrent(observed, peer) || isOfMajority(observed, peer));
   if (begun) return save(asRestoring(record, begun), 'restore-joined');
   const replaces = isRestoring(record) ? record.load?.replaces : undefined;
-  const current = replaces && laterDataSet(observed, replaces);
+  const current = replaces && laterIncarnation(observed, replaces);
   if (!current || current.id === record.id || isRestoring(current)) return noAction;
   return save({ ...record, phase: current.phase, id: current.id, load: current.load }, 'restore-abandoned');
 }
@@ -123,7 +123,7 @@ function isOfMajority(observed: ReceivingState, { id, phase }: IncarnationRecord
 }
 
 /** Returns the record of the data set that the topology has continued with since the restore began, if it is known. */
-function laterDataSet(observed: ReceivingState, replaces: ReplacedData): IncarnationRecord | undefined {
+function laterIncarnation(observed: ReceivingState, replaces: ReplacedData): IncarnationRecord | undefined {
   const { plan, epochRecord, incarnation } = observed;
   if (!plan.hasServer) {
     const settled = serverRecords(observed).filter(({ phase }) => phase === 'active' || phase === 'receiving');
@@ -134,4 +134,47 @@ function laterDataSet(observed: ReceivingState, replaces: ReplacedData): Incarna
   if (term.master === plan.ordinal) return term.isWritable ? { phase: 'active', id: replaces.id } : undefined;
   const master = incarnation.peers.get(plan.servers[term.master] ?? '')?.record;
   return master?.phase === (term.isWritable ? 'active' : 'receiving') ? master : undefined;
+}
+
+/**
+ * Executes or refuses the order that precedes each deliberate replacement of the topology's data.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | This pod is not the head of a read-only topology | Refuse |
+ * | The new data has no keys, and the old data has some | Refuse |
+ * | The order names a file | Preserve `dump.rdb` under that name |
+ */
+export function executeReplace(context: OrderContext, order: OrderOf<'replace'>): OrderStep {
+  const { observed, record, memory, receivedAt } = context;
+  const { file } = order;
+  if (record.phase !== 'receiving' || !observed.isHead)
+    return reply(order, 'Only the head of a read-only topology accepts this order.');
+  if (!memory.command) {
+    const info = freshInfo(localServer(observed), receivedAt);
+    if (!info || info.loading) return waitOrRefuse(context, order, 'The head is not running, or is loading its data.');
+    const refusal = whyNotReplaceLocal(order.keys, replacedKeys(record) || info.keys);
+    if (refusal || file === undefined) return reply(order, refusal);
+    return send(context, (number) => ({ do: 'keep-dump', file, number }));
+  }
+  const result = observed.results.get(memory.command.number);
+  if (result === undefined) return poll(memory, 'keeping the dump');
+  if (result !== 'done') return reply(order, "The dump could not be saved to disk. See the agent's log.");
+  const { load } = record;
+  if (!load?.replaces || load.replaces.dump || !isRestoring(record)) return reply(order);
+  const replaces = { ...load.replaces, dump: { server: observed.plan.ordinal, file: `${file}` } };
+  return { ...save({ ...record, load: { ...load, replaces } }, 'dump-kept'), memory };
+}
+
+/** Applies the rule against replacing data with nothing to two key counts. Undefined stands for an unknown count. */
+export function whyNotReplaceLocal(newKeys: number, oldKeys: number | undefined): string | undefined {
+  return whyNotReplace({
+    kept: { name: 'the new data set', keys: newKeys },
+    destroyed: { name: 'this topology', keys: oldKeys },
+  });
+}
+
+/** The number of keys that the topology had when its unfinished restore began, or 0 if it is not restoring. */
+export function replacedKeys(record: IncarnationRecord): number | undefined {
+  return isRestoring(record) ? record.load?.replaces?.keys : 0;
 }

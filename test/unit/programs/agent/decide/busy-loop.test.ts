@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatEvent } from '../../../../../src/programs/agent/common/events.js';
-import { type BusyLoopMemory, decideBusyLoop } from '../../../../../src/programs/agent/decide/busy-loop.js';
+import { type BusyLoopMemory, decideBusyLoop } from '../../../../../src/programs/agent/decide/hang.js';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { recordOf, reportOf } from '../../../../support/agent/protocol.js';
 import { Scene, type SceneProps } from './scene.js';

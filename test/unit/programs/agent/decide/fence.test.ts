@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { decideFence, type FenceState } from '../../../../../src/programs/agent/decide/fence.js';
 import { decidePause, type PauseMemory } from '../../../../../src/programs/agent/decide/pause.js';
-import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import { Play, playAgent } from './play.js';
 import { counter, EPOCH, OFFSET, Scene, type SceneProps } from './scene.js';
 
 const SENTINELS_MAY_PROMOTE = { strict: false, detectNodeLoss: true };
 const BUSY_REPLICA_MS = 30_000;
 
-function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<FenceState> {
+function play(scene: Scene, saved: Partial<SavedMemory> = {}, undisturbed = true): Play<FenceState> {
   const memory: FenceState = {
     fence: {},
-    durable: { seenAsMaster: true, paused: false, fenced: false, patient: false, ...durable },
+    saved: { seenAsMaster: true, paused: false, fenced: false, patient: false, ...saved },
   };
   const next = counter();
   let pause: PauseMemory = { mayBePaused: false };
   return new Play(scene, memory, (observed, before) => {
     const step = decideFence(observed, before, undisturbed);
-    const pausing = decidePause(observed, pause, step.memory.durable.fenced ? 'fenced' : undefined, next);
+    const pausing = decidePause(observed, pause, step.memory.saved.fenced ? 'fenced' : undefined, next);
     pause = pausing.memory;
     return { ...step, orders: pausing.orders, again: Math.min(step.again ?? Infinity, pausing.again ?? Infinity) };
   });
@@ -84,7 +84,7 @@ describe('the fence of a strict master', () => {
     change(scene);
     scenario.run(3000);
     expect(scenario.orders('pause').length > 0).toBe(fenced);
-    expect(scenario.memory.durable.fenced).toBe(fenced);
+    expect(scenario.memory.saved.fenced).toBe(fenced);
     expect(scenario.logged).toEqual(
       fenced ? ['fenced replying=1 sentinels=3 reason=replicas-and-sentinel-majority-unreachable'] : [],
     );
@@ -123,7 +123,7 @@ describe('the fence of a strict master', () => {
     cutOff(scene);
     scene.confirms = undefined;
     scenario.run(5000);
-    expect(scenario.memory.durable.fenced).toBe(true);
+    expect(scenario.memory.saved.fenced).toBe(true);
   });
 
   it('checks twice, so a single failed confirmation does not pause writes', () => {
@@ -222,7 +222,7 @@ describe('paused writes', () => {
     const scene = new Scene(props);
     const scenario = play(scene).run(2000);
     cutOff(scene);
-    scenario.until(() => scenario.memory.durable.fenced, 3000);
+    scenario.until(() => scenario.memory.saved.fenced, 3000);
     scenario.given.length = 0;
     scenario.logged.length = 0;
     return scenario;
@@ -247,7 +247,7 @@ describe('paused writes', () => {
     scenario.run(1500);
     expect(scenario.orders('unpause')).toHaveLength(1);
     expect(scenario.logged).toEqual(['fence-lifted']);
-    expect(scenario.memory.durable.fenced).toBe(false);
+    expect(scenario.memory.saved.fenced).toBe(false);
   });
 
   it.each<[string, (scene: Scene) => void, SceneProps?]>([
@@ -317,7 +317,7 @@ describe('paused writes', () => {
     scenario.until(() => scenario.orders('unpause').length > 0, 5000);
     scene.sentinelsSay('silent', ['q1']);
     const lifted = scenario.at;
-    scenario.until(() => scenario.memory.durable.fenced, 5000);
+    scenario.until(() => scenario.memory.saved.fenced, 5000);
     expect(scenario.at - lifted).toBeLessThanOrEqual(600);
   });
 
@@ -342,7 +342,7 @@ describe('paused writes', () => {
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     cutOff(scene);
     scene.says('s1', 'silent').says('s2', 'silent');
-    scenario.until(() => scenario.memory.durable.fenced, 3000);
+    scenario.until(() => scenario.memory.saved.fenced, 3000);
     scene.stopRequestedAt = scene.now;
     scenario.run(30_000);
     expect(scenario.orders('release-hook')).toHaveLength(1);

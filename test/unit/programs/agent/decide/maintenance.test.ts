@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { decideMaintenance, type MaintenanceState } from '../../../../../src/programs/agent/decide/maintenance.js';
 import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../src/programs/agent/decide/orders.js';
-import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import { recordOf } from '../../../../support/agent/protocol.js';
 import { Play } from './play.js';
 import { EPOCH, NEVER_AUTHENTICATED, ORPHAN, Scene, type SceneProps } from './scene.js';
 
-function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<MaintenanceState> {
+function play(scene: Scene, saved: Partial<SavedMemory> = {}, undisturbed = true): Play<MaintenanceState> {
   const memory: MaintenanceState = {
     maintenance: {},
-    durable: { seenAsMaster: false, paused: false, fenced: false, patient: false, ...durable },
+    saved: { seenAsMaster: false, paused: false, fenced: false, patient: false, ...saved },
   };
   return new Play(scene, memory, (observed, before) =>
     decideMaintenance(observed, before, undisturbed ? scene.epochRecord?.term.epoch : undefined),
@@ -91,14 +91,14 @@ describe('a replica', () => {
     expect(scenario.orders('set-fact')).toEqual([OUTDATED, ...COMPLETE]);
   });
 
-  it.each<[string, Partial<DurableMemory>, Partial<ServerInfo>]>([
+  it.each<[string, Partial<SavedMemory>, Partial<ServerInfo>]>([
     ['it has just started', {}, NEVER_AUTHENTICATED],
     ['its link was down', {}, ORPHAN],
     ['it was master before', { seenAsMaster: true }, IN_STEP],
-  ])('has its file marked outdated if an AOF rewrite is running when it gets in sync: %s', (_, durable, before) => {
+  ])('has its file marked outdated if an AOF rewrite is running when it gets in sync: %s', (_, saved, before) => {
     const scene = replicaOf(before);
-    const scenario = play(scene, durable);
-    if (durable.seenAsMaster !== true) scenario.run(1000);
+    const scenario = play(scene, saved);
+    if (saved.seenAsMaster !== true) scenario.run(1000);
     scene.says('s1', { ...IN_STEP, isOnDisk: false }).askAll();
     scenario.run(2000);
     expect(scenario.orders('set-fact')).toEqual([OUTDATED]);
@@ -119,7 +119,7 @@ describe('a replica', () => {
 
   it('that was master before is no longer recorded as master', () => {
     const scenario = play(replicaOf(ORPHAN), { seenAsMaster: true }).run(10);
-    expect(scenario.memory.durable).toMatchObject({ seenAsMaster: false });
+    expect(scenario.memory.saved).toMatchObject({ seenAsMaster: false });
   });
 
   it('drops a manual promotion request only if it is in sync', () => {
@@ -136,7 +136,7 @@ describe('a master', () => {
     const scenario = play(new Scene()).run(5000);
     expect(scenario.orders().slice(0, 3)).toEqual([...COMPLETE, { do: 'set-priority', value: 0 }]);
     expect(scenario.orders('set-priority')).toHaveLength(1);
-    expect(scenario.memory.durable.seenAsMaster).toBe(true);
+    expect(scenario.memory.saved.seenAsMaster).toBe(true);
   });
 
   it('that was promoted with an outdated file keeps that flag until the AOF rewrite ends', () => {

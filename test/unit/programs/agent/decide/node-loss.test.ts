@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideNodeLoss, isNodeLost, type NodeLossMemory } from '../../../../../src/programs/agent/decide/node-loss.js';
+import { decideNodeLoss, isNodeLost, type NodeLossMemory } from '../../../../../src/programs/agent/decide/lease.js';
 import { Play, withDownAfter } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 

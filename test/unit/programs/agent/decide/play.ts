@@ -4,7 +4,7 @@ import { type DownAfterMemory, decideDownAfter } from '../../../../../src/progra
 import type { Memory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ObservedState, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order, PollNeeds, Step } from '../../../../../src/programs/agent/decide/orders.js';
-import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
+import type { SavedMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import type { Player } from './host.js';
 import { NEVER_AUTHENTICATED, type Scene } from './scene.js';
 
@@ -163,8 +163,8 @@ function infoAfter({ role, master }: Extract<Order, { do: 'set-role' }>, me: str
 }
 
 /** Runs the complete agent, with all decisions. */
-export function playAgent(scene: Scene, durable: Partial<DurableMemory> = {}): Play<Memory> {
-  return new Play<Memory>(scene, newMemory(durable), decide);
+export function playAgent(scene: Scene, saved: Partial<SavedMemory> = {}): Play<Memory> {
+  return new Play<Memory>(scene, newMemory(saved), decide);
 }
 
 /** Adds the orders of the down-after decision to a step whose memory is an input of that decision. */

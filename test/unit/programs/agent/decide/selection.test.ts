@@ -188,7 +188,7 @@ it.each<[string, Election, string]>([
     'Data has been lost',
   ],
   [
-    'does not wait for the last master in durable',
+    'does not wait for the last master in saved',
     { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { holdsReplies: true } },
     'proves 2',
   ],

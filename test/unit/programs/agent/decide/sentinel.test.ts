@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { decideSentinel } from '../../../../../src/programs/agent/decide/sentinel.js';
-import type { SentinelSupervision } from '../../../../../src/programs/agent/decide/sentinel-start.js';
+import { decideSentinel, type SentinelSupervision } from '../../../../../src/programs/agent/decide/sentinel.js';
 import { Play, playAgent, withDownAfter } from './play.js';
 import { Scene, type SceneProps } from './scene.js';
 
 const NO_FILE = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
 function play(scene: Scene, patient = false, hadDataRecorded = false): Play<SentinelSupervision> {
-  const { sentinel, durable } = newMemory({ patient });
+  const { sentinel, saved } = newMemory({ patient });
   return new Play(
     scene,
-    { sentinel: { ...sentinel, hadDataRecorded }, durable },
-    withDownAfter(decideSentinel, (memory) => ({ isPatient: memory.durable.patient })),
+    { sentinel: { ...sentinel, hadDataRecorded }, saved },
+    withDownAfter(decideSentinel, (memory) => ({ isPatient: memory.saved.patient })),
   );
 }
 
@@ -164,7 +163,7 @@ describe('a running Sentinel', () => {
   it('keeps a long down-after until it reaches the master, if there was never any data', () => {
     const scenario = play(started(false, false).sentinelsSay({ epoch: 0 }), true).run(120_000);
     expect(scenario.orders()).toEqual([PATIENT]);
-    expect(scenario.memory.durable.patient).toBe(true);
+    expect(scenario.memory.saved.patient).toBe(true);
   });
 
   it.each([
@@ -186,7 +185,7 @@ describe('a running Sentinel', () => {
     scene.sentinelsSay({ met: true });
     scenario.run(2000);
     expect(scenario.orders()).toEqual([PATIENT, DEFAULT]);
-    expect(scenario.memory.durable.patient).toBe(false);
+    expect(scenario.memory.saved.patient).toBe(false);
   });
 
   it('is reconnected with exponential backoff and keeps a long down-after while only the agent reaches the master', () => {

@@ -22,7 +22,7 @@ const SWITCHING_OVER: StateOverrides['memory'] = {
 };
 
 describe('readiness', () => {
-  const FENCED = { durable: { ...newMemory().durable, fenced: true } };
+  const FENCED = { saved: { ...newMemory().saved, fenced: true } };
   it.each<[ReadinessKind, string, StateOverrides, RegExp | undefined]>([
     ['redis', 'a master', {}, undefined],
     ['redis', 'a replica in sync', { info: REPLICA }, undefined],
@@ -113,7 +113,7 @@ describe('readiness', () => {
 });
 
 describe('the response to an HAProxy check', () => {
-  const FENCED = { durable: { ...newMemory().durable, fenced: true } };
+  const FENCED = { saved: { ...newMemory().saved, fenced: true } };
 
   // Certainty decides whether HAProxy stops sending new connections immediately, or gives the server time.
   it.each<[ReadinessKind, string, StateOverrides, boolean]>([

@@ -1,11 +1,13 @@
 import type { IncomingMessage } from 'node:http';
-import { isSameSignature, signOrder } from '../../../contract/order-signature.js';
+import { isSameSignature, signOrder, signSwitchover } from '../../../contract/order-signature.js';
 import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { derivedPassword } from '../../../redis/internal-users.js';
 import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
-import type { IncarnationEndpoint } from '../observe/incarnation.js';
-import { parseOrder, readJson } from '../observe/incarnation-messages.js';
-import type { ActivePasswords } from '../render/auth-directives.js';
+import type { AgentContext } from '../agent-context.js';
+import { hashOf } from '../auth/passwords.js';
+import { type IncarnationEndpoint, parseOrder, readJson } from '../observe/incarnation.js';
+import { parseSwitchoverRequest, storeSwitchoverRequest } from '../observe/switchover-request.js';
+import type { ActivePasswords } from '../render/directives.js';
 import type { LongPolls } from './long-polls.js';
 
 /**
@@ -43,7 +45,7 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
   }
   try {
     const { text, value } = await readJson(request);
-    if (!isSigned(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
+    if (!isSignedOrder(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
       return { status: 401, body: "The signature is invalid. Sign the request body with the topology's password." };
     }
     const order = parseOrder(value);
@@ -59,8 +61,39 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
  * Whether the signature was made with a valid password. During a password rotation, the sender may have either the old
  * or the new one.
  */
-function isSigned(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
+function isSignedOrder(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
   const passwords = [used, accepted].filter((password) => password !== undefined);
   const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
   return keys.some((key) => isSameSignature(signature, signOrder(body, key)));
+}
+
+export type SwitchoverEndpoint = Pick<AgentContext, 'settings' | 'passwords' | 'userPasswords'>;
+
+/** Handles a signed `POST` to `SWITCHOVER_PATH`. */
+export async function serveSwitchover(request: IncomingMessage, endpoint?: SwitchoverEndpoint): Promise<HttpReply> {
+  if (!endpoint) return { status: 503, body: 'The agent is starting.' };
+  try {
+    const { text, value } = await readJson(request);
+    if (!isSignedSwitchover(text, String(request.headers[SIGNATURE_HEADER]), endpoint)) {
+      const fix = "Check the Job's password. With ACL users, deploy the drill with the topology.";
+      return { status: 401, body: `The signature is invalid. ${fix}` };
+    }
+    return storeSwitchoverRequest(endpoint.settings.runDir, parseSwitchoverRequest(value))
+      ? { status: 202, body: 'The result will appear in /status.' }
+      : { status: 409, body: 'An earlier switchover request is still pending.' };
+  } catch (error) {
+    return { status: 400, body: `The request was not accepted: ${(error as Error).message}.` };
+  }
+}
+
+function isSignedSwitchover(
+  body: string,
+  signature: string,
+  { settings, passwords, userPasswords }: SwitchoverEndpoint,
+): boolean {
+  const { used = '', accepted = used } = passwords;
+  const drillUser = settings.users?.drillUser;
+  const ofDrill = drillUser === undefined ? [] : (userPasswords?.hashesOf(drillUser) ?? []);
+  const hashes = [hashOf(used), hashOf(accepted), ...ofDrill];
+  return hashes.some((hash) => isSameSignature(signature, signSwitchover(settings.topology, body, hash)));
 }

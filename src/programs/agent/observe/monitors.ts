@@ -1,0 +1,190 @@
+import { lstat, readdir, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { MemoryLimitStatus } from '../../../contract/agent-status.js';
+import { MAX_CLOCK_OFFSET_MS } from '../../../contract/conditions.js';
+import { parseInfo } from '../../../redis/info.js';
+import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
+import { readText } from '../common/files.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import { nextDue, Periodic } from '../drive/periodic.js';
+import type { EngineContainer } from './container.js';
+import type { ServerConnections } from './transport.js';
+
+const SKEW_CHECK_INTERVAL_MS = 60_000;
+/** The interval between clock comparisons until the first one has succeeded. */
+const FIRST_CHECK_INTERVAL_MS = 5000;
+const REQUEST_TIMEOUT_MS = 1000;
+/** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
+const MAX_ROUND_TRIP_MS = 500;
+
+/**
+ * Compares the servers' clocks once a minute, and logs any skew. A promoted replica expires keys by its own node's
+ * clock, so it deletes them too early if that clock is ahead, and too late if it is behind.
+ */
+export class ClockSkewMonitor {
+  /**
+   * How far this server's clock is ahead of the median, in milliseconds. Negative if it is behind, and undefined if
+   * unknown.
+   */
+  aheadMs?: number;
+  private isSkewed = false;
+  private dueAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+  ) {}
+
+  /** Compares the clocks if a check is due, and returns the time of the next check. */
+  tick(now: number): number {
+    if (now >= this.dueAt) {
+      this.dueAt = nextDue(now, this.aheadMs === undefined ? FIRST_CHECK_INTERVAL_MS : SKEW_CHECK_INTERVAL_MS);
+      void this.compare();
+    }
+    return this.dueAt;
+  }
+
+  private async compare(): Promise<void> {
+    const { plan, log } = this.context;
+    const [own, ...others] = await Promise.all(
+      [plan.me, ...plan.servers.filter((address) => address !== plan.me)].map((address) => this.query(address)),
+    );
+    this.aheadMs = skewFromMedian(own, others);
+    const hasSkew = Math.abs(this.aheadMs ?? 0) >= MAX_CLOCK_OFFSET_MS;
+    if (hasSkew !== this.isSkewed)
+      log(hasSkew ? event('clock-skewed', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-in-sync'));
+    this.isSkewed = hasSkew;
+  }
+
+  /** Measures how far a server's clock is ahead of the agent's, in milliseconds. */
+  private query(address: MemberAddress): Promise<number | undefined> {
+    return new Promise((resolve) => {
+      const link = this.servers.link(address);
+      if (!link) return resolve(undefined);
+      const asked = Date.now();
+      link.ask(
+        ['INFO', 'server'],
+        (outcome) => {
+          const answered = Date.now();
+          const text = outcome.kind === 'reply' && typeof outcome.reply === 'string' ? outcome.reply : '';
+          const time = Number(parseInfo(text).get('server_time_usec')) / 1000;
+          const isExact = answered >= asked && answered - asked <= MAX_ROUND_TRIP_MS;
+          resolve(isExact && Number.isFinite(time) ? time - (asked + answered) / 2 : undefined);
+        },
+        REQUEST_TIMEOUT_MS,
+      );
+    });
+  }
+}
+
+/**
+ * Returns the difference between `own` and the median of all clocks, including `own`. With an even number of clocks
+ * there are two middle values, and the one further from `own` is used.
+ */
+export function skewFromMedian(own: number | undefined, others: readonly (number | undefined)[]): number | undefined {
+  const measured = others.filter((one) => one !== undefined);
+  if (own === undefined || measured.length === 0) return undefined;
+  const all = [own, ...measured].sort((one, other) => one - other);
+  const [low = own, high = own] = [all[(all.length - 1) >> 1], all[all.length >> 1]];
+  return Math.abs(own - low) > Math.abs(own - high) ? own - low : own - high;
+}
+
+const LIMIT_CHECK_INTERVAL_MS = 60_000;
+/** The largest page size. The kernel rounds a memory limit down to whole pages. */
+const MAX_PAGE_BYTES = 65_536;
+
+/**
+ * Detects when the server container's actual (cgroup) memory limit is lower than the configured one. An autoscaler can
+ * lower the limit while the server runs. `maxmemory` stays the same, so the next fork can get the server OOM-killed.
+ */
+export class MemoryLimitMonitor {
+  /**
+   * The container's actual and configured memory limits. Undefined if the container has no limit, or if the limit
+   * cannot be read (gVisor, cgroup v1).
+   */
+  status?: MemoryLimitStatus;
+  private isLow = false;
+  private readonly schedule = new Periodic(LIMIT_CHECK_INTERVAL_MS);
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly planned: number,
+    private readonly redis: EngineContainer,
+  ) {}
+
+  /** Checks the limit if a check is due, and returns the time of the next check. */
+  tick(now: number): number {
+    if (this.schedule.startIfDue(now)) this.check();
+    return this.schedule.due;
+  }
+
+  /** Reads the memory limit that the server's container last reported, and asks the container to report it again. */
+  private check(): void {
+    const { settings, log } = this.context;
+    const text = readText(join(settings.runDir, 'redis.limit')) ?? '';
+    const { planned } = this;
+    const limit = Number(text);
+    const isLowered = limit <= planned - MAX_PAGE_BYTES;
+    this.status = /^\d+\n$/.test(text) ? { limit, planned, isLowered } : undefined;
+    const isLow = this.status?.isLowered === true;
+    if (isLow && !this.isLow) log(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
+    this.isLow = isLow;
+    const token = this.redis.runningToken;
+    if (token === undefined) return;
+    try {
+      this.redis.order('limit', token);
+    } catch {
+      // Nothing depends on the report, and it is requested again in a minute.
+    }
+  }
+}
+
+/** Matches the dumps and data files that the agent keeps in the server's directory, and that only a user deletes. */
+const KEPT_COPY = /^replaced-|\.(damaged|incomplete|torn)$/;
+
+/** The disk usage of a volume, in bytes. */
+export interface DiskUsage {
+  readonly size: number;
+  /** The number of bytes that an unprivileged process can still use. */
+  readonly available: number;
+  /** The copies of replaced or damaged data. */
+  readonly kept: { readonly names: readonly string[]; readonly bytes: number };
+}
+
+/** Measures a volume's disk usage. At most one measurement runs at a time, because a volume can hang. */
+export class DiskUsageGauge {
+  /** The result of the last measurement. Undefined if there is none yet, or if it failed. */
+  last?: DiskUsage;
+  private measuring?: Promise<void>;
+
+  constructor(private readonly folder: string) {}
+
+  refresh(): Promise<void> {
+    this.measuring ??= this.measure();
+    return this.measuring;
+  }
+
+  private async measure(): Promise<void> {
+    const usage = await statfs(this.folder).catch(() => undefined);
+    const kept = await keptCopies(join(this.folder, 'redis'));
+    this.last = usage && { size: usage.bsize * usage.blocks, available: usage.bsize * usage.bavail, kept };
+    this.measuring = undefined;
+  }
+}
+
+async function keptCopies(folder: string): Promise<DiskUsage['kept']> {
+  const names = (await readdir(folder).catch(() => [])).filter((name) => KEPT_COPY.test(name)).sort();
+  return { names, bytes: await sizeOf(folder, names) };
+}
+
+async function sizeOf(folder: string, names: readonly string[]): Promise<number> {
+  let bytes = 0;
+  for (const name of names) {
+    const path = join(folder, name);
+    // A user may delete a copy at any time.
+    const entry = await lstat(path).catch(() => undefined);
+    bytes += entry?.isDirectory() ? await sizeOf(path, await readdir(path).catch(() => [])) : (entry?.size ?? 0);
+  }
+  return bytes;
+}
