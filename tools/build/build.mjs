@@ -64,7 +64,7 @@ const K8S_MODULE = 'cdk8s-plus-27/lib/imports/k8s.js';
 const sharedK8s = (path) => ({
   name: 'shared-k8s',
   setup(build) {
-    build.onResolve({ filter: /^\.\/k8s\.js$/ }, () => ({ path, external: true, sideEffects: false }));
+    build.onResolve({ filter: /^(\.|\.\.\/kube)\/k8s\.js$/ }, () => ({ path, external: true, sideEffects: false }));
   },
 });
 

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import type { ClientFacts } from './client-facts.js';
 import { clientVariables } from './client-variables.js';
 
@@ -19,6 +19,6 @@ export class ClientConfig extends Construct {
     super(scope, id);
     this.configMapName = new Names(props.topology).client;
     const data = clientVariables(props.facts);
-    addObject(this, 'Resource', 'ConfigMap', metadata(props, this.configMapName), { data });
+    addConfigMap(this, 'Resource', metadata(props, this.configMapName), { data });
   }
 }

@@ -3,7 +3,7 @@ import { externalPorts } from '../../contract/external-ports.js';
 import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { EXTERNAL_FRONT_PORT, GATEWAY_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { addObject, metadata, type PartProps, type ServiceType } from '../kube/objects.js';
+import { addService, metadata, type PartProps, type ServiceType } from '../kube/objects.js';
 import type { Listener } from '../network/exposure.js';
 
 export const EXTERNAL_LISTENERS: readonly Listener[] = [
@@ -39,21 +39,14 @@ export class ExternalServices extends Construct {
     this.sentinelAddresses = sentinels.map((_, ordinal) => `${host}:${externalPorts(firstPort, ordinal).sentinel}`);
     for (const pod of new Set([...servers, ...sentinels])) {
       const component: Component = servers.includes(pod) ? 'server' : 'sentinel';
-      const own = metadata(props, new Names(topology).external(pod), component);
-      const meta = annotations ? { ...own, annotations: { ...own.annotations, ...annotations } } : own;
-      addObject(this, pod, 'Service', meta, {
-        spec: {
-          type,
-          ...loadBalancer,
-          // Sentinel can report a new master before the kubelet reports its pod as ready.
-          publishNotReadyAddresses: true,
-          selector: { ...selector(topology, component), [POD_NAME_LABEL]: pod },
-          ports: portsOf(pod, props).map((port) => ({
-            ...port,
-            appProtocol: 'tcp',
-            ...(type === 'NodePort' && { nodePort: port.port }),
-          })),
-        },
+      const meta = metadata(props, new Names(topology).external(pod), component, { annotations });
+      addService(this, pod, meta, {
+        type,
+        ...loadBalancer,
+        // Sentinel can report a new master before the kubelet reports its pod as ready.
+        publishNotReadyAddresses: true,
+        selector: { ...selector(topology, component), [POD_NAME_LABEL]: pod },
+        ports: portsOf(pod, props).map((port) => (type === 'NodePort' ? { ...port, nodePort: port.port } : port)),
       });
     }
   }

@@ -5,7 +5,15 @@ import { PROXY_DIR } from '../../contract/paths.js';
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { KubeDeployment } from '../kube/k8s.js';
+import {
+  addConfigMap,
+  addDisruptionBudget,
+  addWorkload,
+  intOrString,
+  metadata,
+  type PartProps,
+} from '../kube/objects.js';
 import { type ContainerSpec, type Probe, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { scriptsFor } from '../kube/program.js';
@@ -104,26 +112,22 @@ export class Proxies extends Construct {
     const matchLabels = selector(topology, 'proxy');
     const data = { 'haproxy.cfg': configOf(props).render(), ...scriptsFor(props, { 'drain.sh': drain }) };
     const config = names.proxyConfig(contentHash(data));
-    addObject(this, 'Config', 'ConfigMap', metadata(props, config, 'proxy'), { immutable: true, data });
-    addObject(this, 'Resource', 'Deployment', metadata(props, names.proxies, 'proxy'), {
-      spec: {
-        replicas,
-        minReadySeconds: PRE_STOP_SECONDS,
-        strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } },
-        selector: { matchLabels },
-        template: podTemplate({
-          ...props,
-          component: 'proxy',
-          user: HAPROXY_USER,
-          spreadByRevision: true,
-          containers: [containerOf(props)],
-          volumes: [{ name: 'config', configMap: { name: config } }],
-        }),
-      },
+    addConfigMap(this, 'Config', metadata(props, config, 'proxy'), { immutable: true, data });
+    addWorkload(this, 'Resource', KubeDeployment, metadata(props, names.proxies, 'proxy'), {
+      replicas,
+      minReadySeconds: PRE_STOP_SECONDS,
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: intOrString(0), maxSurge: intOrString(1) } },
+      selector: { matchLabels },
+      template: podTemplate({
+        ...props,
+        component: 'proxy',
+        user: HAPROXY_USER,
+        spreadByRevision: true,
+        containers: [containerOf(props)],
+        volumes: [{ name: 'config', configMap: { name: config } }],
+      }),
     });
-    addObject(this, 'DisruptionBudget', 'PodDisruptionBudget', metadata(props, names.proxies, 'proxy'), {
-      spec: { maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow', selector: { matchLabels } },
-    });
+    addDisruptionBudget(this, props, names.proxies, 'proxy');
   }
 }
 

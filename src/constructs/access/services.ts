@@ -10,7 +10,7 @@ import {
   ROLE_PORT,
   SENTINEL_PORT,
 } from '../../contract/ports.js';
-import { addObject, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
+import { addService, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
 import type { Profile } from '../server/profile.js';
 import type { ProxyRole } from './proxy-config.js';
 
@@ -62,23 +62,19 @@ export class PodServices extends Construct {
     super(scope, id);
     const ports = props.ports.map((port) => PORTS[port]);
     for (const pod of props.pods) {
-      addObject(this, pod, 'Service', metadata(props, pod, props.component), {
-        spec: {
-          publishNotReadyAddresses: true,
-          // The pod name would be enough, but some NetworkPolicy controllers, such as that of EKS, match a policy's
-          // labels against the Service's selector.
-          selector: { ...selector(props.topology, props.component), [POD_NAME_LABEL]: pod },
-          ports,
-        },
+      addService(this, pod, metadata(props, pod, props.component), {
+        publishNotReadyAddresses: true,
+        // The pod name would be enough, but some NetworkPolicy controllers, such as that of EKS, match a policy's
+        // labels against the Service's selector.
+        selector: { ...selector(props.topology, props.component), [POD_NAME_LABEL]: pod },
+        ports,
       });
     }
-    addObject(this, 'Headless', 'Service', metadata(props, props.headless, props.component), {
-      spec: {
-        clusterIP: 'None',
-        publishNotReadyAddresses: true,
-        selector: selector(props.topology, props.component),
-        ports,
-      },
+    addService(this, 'Headless', metadata(props, props.headless, props.component), {
+      clusterIp: 'None',
+      publishNotReadyAddresses: true,
+      selector: selector(props.topology, props.component),
+      ports,
     });
   }
 }
@@ -115,7 +111,13 @@ interface SentinelServiceProps extends ClientServiceProps {
 export class SentinelService extends Construct {
   constructor(scope: Construct, id: string, props: SentinelServiceProps) {
     super(scope, id);
-    addService(this, props, props.profile.values.fence ? PORTS.front : PORTS.sentinel, 'sentinel', props.component);
+    addClientService(
+      this,
+      props,
+      props.profile.values.fence ? PORTS.front : PORTS.sentinel,
+      'sentinel',
+      props.component,
+    );
   }
 }
 
@@ -125,30 +127,21 @@ export class SentinelService extends Construct {
 export class ProxyService extends Construct {
   constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly role: ProxyRole }) {
     super(scope, id);
-    addService(this, props, { ...PORTS.redis, targetPort: props.role }, 'proxy', 'proxy');
+    addClientService(this, props, { ...PORTS.redis, targetPort: props.role }, 'proxy');
   }
 }
 
-export function addService(
+export function addClientService(
   scope: Construct,
   props: ClientServiceProps,
   port: ServicePort,
   component: Component,
-  pods: Component,
+  pods = component,
 ): void {
   const { annotations, nodePort, ...options } = props.service;
-  const own = metadata(props, props.name, component);
-  addObject(
-    scope,
-    'Resource',
-    'Service',
-    annotations ? { ...own, annotations: { ...own.annotations, ...annotations } } : own,
-    {
-      spec: {
-        ...options,
-        selector: selector(props.topology, pods),
-        ports: [nodePort === undefined ? port : { ...port, nodePort }],
-      },
-    },
-  );
+  addService(scope, 'Resource', metadata(props, props.name, component, { annotations }), {
+    ...options,
+    selector: selector(props.topology, pods),
+    ports: [{ ...port, nodePort }],
+  });
 }

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import type { Sidecar } from './sidecar.js';
 
 export interface SidecarConfigMapProps extends PartProps {
@@ -14,6 +14,6 @@ export class SidecarConfigMap extends Construct {
   constructor(scope: Construct, id: string, props: SidecarConfigMapProps) {
     super(scope, id);
     const { configMapName, data } = props.sidecar;
-    addObject(this, 'Resource', 'ConfigMap', metadata(props, configMapName), { data });
+    addConfigMap(this, 'Resource', metadata(props, configMapName), { data });
   }
 }

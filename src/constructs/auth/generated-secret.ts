@@ -5,7 +5,8 @@ import { labels } from '../../contract/labels.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { KubeJob, KubeRole, KubeRoleBinding } from '../kube/k8s.js';
+import { addObject, addServiceAccount, addWorkload, metadata, type PartProps } from '../kube/objects.js';
 import { RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
@@ -39,11 +40,13 @@ export class GeneratedSecret extends Construct {
     const account = props.secretName;
     const common = metadata(props, account, 'secret');
 
-    addObject(this, 'Account', 'ServiceAccount', common, { automountServiceAccountToken: false });
-    addObject(this, 'Role', 'Role', common, {
+    addServiceAccount(this, 'Account', common);
+    addObject(this, 'Role', KubeRole, {
+      metadata: common,
       rules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['create'] }],
     });
-    addObject(this, 'RoleBinding', 'RoleBinding', common, {
+    addObject(this, 'RoleBinding', KubeRoleBinding, {
+      metadata: common,
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: account },
       subjects: [{ kind: 'ServiceAccount', name: account }],
     });
@@ -58,7 +61,7 @@ export class GeneratedSecret extends Construct {
     // A Job's template is immutable, so a changed spec creates a new Job. That Job finds the Secret and exits.
     const name = `${account}-${contentHash(spec)}`;
     const annotations = { ...props.annotations, ...RECREATED_BY_FLUX };
-    addObject(this, 'Resource', 'Job', { ...common, name, annotations }, { spec });
+    addWorkload(this, 'Resource', KubeJob, { ...common, name, annotations }, spec);
   }
 }
 

@@ -1,5 +1,8 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { withoutPruning } from '../../contract/gitops.js';
 import { Names } from '../../contract/names.js';
+import { KubeSecret } from '../kube/k8s.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { SecretKey, Secrets } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';
@@ -33,18 +36,24 @@ export class Password extends Construct {
     const { source } = props.auth;
     const { name, key } = servers;
     const userKeys = props.listed.flatMap(({ secret }) => (secret.name === name ? secret.key : []));
+    // Passwords are never pruned. That includes an ExternalSecret, whose Secret would be deleted with it.
+    const meta = { ...metadata(props, name, 'secret'), annotations: withoutPruning(props.annotations) };
     switch (source.kind) {
       case 'none':
       case 'secret':
         break;
       case 'literal':
-        addObject(this, 'Resource', 'Secret', metadata(props, name, 'secret'), {
+        addObject(this, 'Resource', KubeSecret, {
+          metadata: meta,
           type: 'Opaque',
           stringData: Object.fromEntries([key, ...userKeys].map((each) => [each, source.password])),
         });
         break;
       case 'external':
-        addObject(this, 'Resource', 'ExternalSecret', metadata(props, name, 'secret'), {
+        new ApiObject(this, 'Resource', {
+          apiVersion: 'external-secrets.io/v1',
+          kind: 'ExternalSecret',
+          metadata: meta,
           spec: externalSecret(source, name, key, userKeys),
         });
         break;

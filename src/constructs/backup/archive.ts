@@ -3,7 +3,8 @@ import { Construct } from 'constructs';
 import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { ARCHIVE_PORT } from '../../contract/ports.js';
-import { addObject, metadata } from '../kube/objects.js';
+import { KubeDeployment } from '../kube/k8s.js';
+import { addWorkload, metadata } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
@@ -50,33 +51,31 @@ export class Archive extends Construct {
     const pod = backupPod(props, backup, access.volumes);
     const container = backupContainer(props, backup, 'archive', access);
     const probe = { httpGet: { path: '/livez', port: 'archive' }, periodSeconds: 10, timeoutSeconds: 5 };
-    addObject(this, 'Resource', 'Deployment', metadata(props, new Names(topology).archive, 'archive'), {
-      spec: {
-        replicas: 1,
-        // Two archivers would upload every write twice.
-        strategy: { type: 'Recreate' },
-        selector: { matchLabels: selector(topology, 'archive') },
-        template: podTemplate({
-          ...pod,
-          component: 'archive',
-          sidecars: pod.sidecars.map((rclone) => ({
-            ...rclone,
-            resources: resourcesSpec(RCLONE_RESOURCES),
-            env: Object.entries(RCLONE).map(([name, value]) => ({ name, value })),
-          })),
-          containers: [
-            {
-              ...container,
-              resources: resourcesSpec(RESOURCES),
-              env: [...(container.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
-              ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
-              livenessProbe: { ...probe, failureThreshold: 6 },
-              // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
-              readinessProbe: { ...probe, failureThreshold: 1 },
-            },
-          ],
-        }),
-      },
+    addWorkload(this, 'Resource', KubeDeployment, metadata(props, new Names(topology).archive, 'archive'), {
+      replicas: 1,
+      // Two archivers would upload every write twice.
+      strategy: { type: 'Recreate' },
+      selector: { matchLabels: selector(topology, 'archive') },
+      template: podTemplate({
+        ...pod,
+        component: 'archive',
+        sidecars: pod.sidecars.map((rclone) => ({
+          ...rclone,
+          resources: resourcesSpec(RCLONE_RESOURCES),
+          env: Object.entries(RCLONE).map(([name, value]) => ({ name, value })),
+        })),
+        containers: [
+          {
+            ...container,
+            resources: resourcesSpec(RESOURCES),
+            env: [...(container.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
+            ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
+            livenessProbe: { ...probe, failureThreshold: 6 },
+            // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
+            readinessProbe: { ...probe, failureThreshold: 1 },
+          },
+        ],
+      }),
     });
   }
 }

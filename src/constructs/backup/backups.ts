@@ -6,7 +6,8 @@ import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
-import { addObject, metadata, type PodTemplate } from '../kube/objects.js';
+import { KubeCronJob, KubeJob } from '../kube/k8s.js';
+import { addServiceAccount, addWorkload, metadata, type PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';
 import { Archive } from './archive.js';
@@ -73,7 +74,7 @@ export class Backups extends Construct {
         podFailurePolicy: IGNORE_DISRUPTIONS,
         template: restoreTemplate(pods, restore, backup),
       };
-      addObject(this, 'Restore', 'Job', metadata(props, names.restore(contentHash(spec)), 'backup'), { spec });
+      addWorkload(this, 'Restore', KubeJob, metadata(props, names.restore(contentHash(spec)), 'backup'), spec);
     }
   }
 
@@ -81,9 +82,8 @@ export class Backups extends Construct {
     const location = [props.backup, props.restore].find((one) => one && one.serviceAccount?.name === undefined);
     if (!location) return;
     const annotations = location.serviceAccount?.annotations;
-    const annotated = annotations ? { ...props, annotations: { ...props.annotations, ...annotations } } : props;
-    const account = metadata(annotated, new Names(props.topology).backup, 'backup');
-    addObject(this, 'ServiceAccount', 'ServiceAccount', account, { automountServiceAccountToken: false });
+    const account = metadata(props, new Names(props.topology).backup, 'backup', { annotations });
+    addServiceAccount(this, 'ServiceAccount', account);
   }
 
   /**
@@ -99,19 +99,17 @@ export class Backups extends Construct {
   ): void {
     const meta = metadata(props, name, 'backup');
     const { labels, annotations } = meta;
-    addObject(this, id, 'CronJob', meta, {
-      spec: {
-        schedule: schedule ?? UNUSED_SCHEDULE,
-        ...(schedule === undefined && { suspend: true }),
-        timeZone: 'Etc/UTC',
-        concurrencyPolicy: 'Forbid',
-        startingDeadlineSeconds: CATCH_UP_SECONDS,
-        successfulJobsHistoryLimit: 1,
-        failedJobsHistoryLimit: 3,
-        jobTemplate: {
-          metadata: { labels, annotations },
-          spec: { backoffLimit: RETRIES, podFailurePolicy: IGNORE_DISRUPTIONS, ...job },
-        },
+    addWorkload(this, id, KubeCronJob, meta, {
+      schedule: schedule ?? UNUSED_SCHEDULE,
+      ...(schedule === undefined && { suspend: true }),
+      timeZone: 'Etc/UTC',
+      concurrencyPolicy: 'Forbid',
+      startingDeadlineSeconds: CATCH_UP_SECONDS,
+      successfulJobsHistoryLimit: 1,
+      failedJobsHistoryLimit: 3,
+      jobTemplate: {
+        metadata: { labels, annotations },
+        spec: { backoffLimit: RETRIES, podFailurePolicy: IGNORE_DISRUPTIONS, ...job },
       },
     });
   }

@@ -1,10 +1,18 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, type ApiObjectProps } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { NOT_SUBSTITUTED, withoutPruning } from '../../contract/gitops.js';
-import { type Component, type Labels, labels } from '../../contract/labels.js';
-import { type BuiltInBodies, isBuiltIn, type PlainManifest, render } from './generated.js';
-import type * as k8s from './k8s.js';
-import type { PodSpec } from './pod.js';
+import { type Component, type Labels, labels, selector } from '../../contract/labels.js';
+import {
+  IntOrString,
+  type JobTemplateSpec,
+  KubeConfigMap,
+  type KubePersistentVolumeClaimProps,
+  KubePodDisruptionBudget,
+  KubeService,
+  KubeServiceAccount,
+  type ServiceSpec,
+} from './k8s.js';
+import type { PlainManifest, PodSpec } from './pod.js';
 import type { PodOptions, PodTemplateHook } from './pod-options.js';
 import type { RuntimeImages } from './pod-runtime.js';
 
@@ -43,19 +51,16 @@ export interface PodTemplate {
   readonly spec: PodSpec;
 }
 
-export type ServicePort = PlainManifest<k8s.ServicePort> & { readonly name: string };
+export interface ServicePort {
+  readonly name: string;
+  readonly port: number;
+  /** The number or the name of the container's port. */
+  readonly targetPort: number | string;
+  readonly nodePort?: number;
+}
 
 /** The type of a Kubernetes Service. */
 export type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer';
-
-/** The fields of each custom resource. cdk8s-plus has no classes for these kinds. */
-interface CustomBodies {
-  ExternalSecret: { spec: object };
-  Certificate: { spec: object };
-  PodMonitor: { spec: { selector: { matchLabels: Labels }; podMetricsEndpoints: readonly MonitorEndpoint[] } };
-  ServiceMonitor: { spec: { selector: { matchLabels: Labels }; endpoints: readonly MonitorEndpoint[] } };
-  PrometheusRule: { spec: { groups: readonly (RuleGroup | { name: string; rules: readonly RecordingRule[] })[] } };
-}
 
 export interface RecordingRule {
   readonly record: string;
@@ -106,7 +111,7 @@ export interface ClaimRetention {
   readonly whenScaled?: 'Retain' | 'Delete';
 }
 
-export interface VolumeClaim extends PlainManifest<k8s.KubePersistentVolumeClaimProps> {
+export interface VolumeClaim extends PlainManifest<KubePersistentVolumeClaimProps> {
   readonly apiVersion: 'v1';
   readonly kind: 'PersistentVolumeClaim';
 }
@@ -160,8 +165,6 @@ export interface NetworkPort {
   readonly endPort?: number;
 }
 
-export type NetworkPolicySpec = PlainManifest<k8s.NetworkPolicySpec>;
-
 /** An egress rule of a NetworkPolicy. */
 export interface NetworkEgressRule {
   /** The allowed destinations. @default - any */
@@ -170,62 +173,111 @@ export interface NetworkEgressRule {
   readonly ports?: readonly NetworkPort[];
 }
 
-const CUSTOM_API_VERSIONS: Record<keyof CustomBodies, string> = {
-  ExternalSecret: 'external-secrets.io/v1',
-  Certificate: 'cert-manager.io/v1',
-  PodMonitor: 'monitoring.coreos.com/v1',
-  ServiceMonitor: 'monitoring.coreos.com/v1',
-  PrometheusRule: 'monitoring.coreos.com/v1',
-};
-
-type Bodies = BuiltInBodies & CustomBodies;
+/** A generated class of cdk8s-plus-27, such as `KubeRole`. */
+interface KubeClass<Props> {
+  manifest(props: Props): ApiObjectProps;
+}
 
 /**
- * Adds a Kubernetes object to the construct tree. Built-in kinds are typed and rendered by cdk8s-plus-27.
- * @throws Error if a field would be dropped; see `render()`.
+ * Adds a Kubernetes object to the construct tree.
+ *
+ * The result is a plain `ApiObject`. An instance of the generated class would silently drop the quantities and the
+ * fields newer than Kubernetes 1.27 that a user adds with JSON patches.
  */
-export function addObject<K extends keyof Bodies>(
+export function addObject<Props>(
   scope: Construct,
   id: string,
-  kind: K,
-  metadata: Metadata,
-  body: Bodies[K],
+  kind: KubeClass<Props>,
+  props: NoInfer<Props>,
 ): ApiObject {
-  const fields = {
-    metadata: { ...metadata, annotations: annotationsOf(kind, metadata, body) },
-    ...(kind === 'Service' ? withOpaquePorts(body as Bodies['Service']) : body),
-  };
-  if (isBuiltIn(kind)) return new ApiObject(scope, id, render(kind, fields));
-  return new ApiObject(scope, id, { apiVersion: CUSTOM_API_VERSIONS[kind as keyof CustomBodies], kind, ...fields });
+  return new ApiObject(scope, id, kind.manifest(props));
+}
+
+/** The templates in the spec of a workload, in the form that they have in a manifest. */
+interface Templates {
+  readonly template?: PodTemplate;
+  readonly jobTemplate?: PlainManifest<JobTemplateSpec>;
+  readonly volumeClaimTemplates?: readonly VolumeClaim[];
 }
 
 /**
- * Declares each port of a Service as plain TCP. A service mesh then neither delays connections to detect their
+ * Adds a StatefulSet, Deployment, Job or CronJob. Its templates bypass the generated class, which would drop the
+ * `restartPolicy` of native sidecars, and any other field newer than Kubernetes 1.27 that `podTemplate` adds.
+ */
+export function addWorkload<Spec>(
+  scope: Construct,
+  id: string,
+  kind: KubeClass<{ metadata?: Metadata; spec?: Spec }>,
+  metadata: Metadata,
+  { template, jobTemplate, volumeClaimTemplates, ...spec }: Omit<NoInfer<Spec>, keyof Templates> & Templates,
+): void {
+  const manifest = kind.manifest({ metadata, spec: spec as Spec });
+  new ApiObject(scope, id, { ...manifest, spec: { ...manifest.spec, template, jobTemplate, volumeClaimTemplates } });
+}
+
+/**
+ * Adds a Service whose ports are declared as plain TCP. A service mesh then neither delays connections to detect their
  * protocol, nor retries the agents' HTTP requests.
  */
-function withOpaquePorts({ spec }: Bodies['Service']): Bodies['Service'] {
-  return { spec: { ...spec, ports: spec?.ports?.map((port) => ({ appProtocol: 'tcp', ...port })) } };
+export function addService(
+  scope: Construct,
+  id: string,
+  metadata: Metadata,
+  spec: PlainManifest<Omit<ServiceSpec, 'ports'>> & { readonly ports: readonly ServicePort[] },
+): ApiObject {
+  const ports = spec.ports.map((port) => ({ ...port, appProtocol: 'tcp', targetPort: intOrString(port.targetPort) }));
+  return addObject(scope, id, KubeService, { metadata, spec: { ...spec, ports } as ServiceSpec });
 }
 
 /**
- * Returns an object's annotations, including those for GitOps tools.
- *
- * An immutable ConfigMap is never pruned, because pods of the previous revision mount it until a rolling update is
- * complete. Passwords are never pruned either. That includes an ExternalSecret, whose Secret would be deleted with it.
+ * Adds a ConfigMap with its annotations for GitOps tools. An immutable ConfigMap is never pruned, because pods of the
+ * previous revision mount it until a rolling update is complete.
  */
-function annotationsOf(kind: keyof Bodies, { annotations }: Metadata, body: object): Labels | undefined {
-  if (kind === 'Secret' || kind === 'ExternalSecret') return withoutPruning(annotations);
-  if (kind !== 'ConfigMap') return annotations;
-  const { immutable, data = {} } = body as Bodies['ConfigMap'];
-  const own = immutable ? withoutPruning(annotations) : annotations;
-  return Object.values(data).some((text) => String(text).includes('$')) ? { ...own, ...NOT_SUBSTITUTED } : own;
+export function addConfigMap(
+  scope: Construct,
+  id: string,
+  metadata: Metadata,
+  body: { readonly data: Readonly<Record<string, string>>; readonly immutable?: true },
+): void {
+  const own = body.immutable ? withoutPruning(metadata.annotations) : metadata.annotations;
+  const hasVariables = Object.values(body.data).some((text) => String(text).includes('$'));
+  const annotations = hasVariables ? { ...own, ...NOT_SUBSTITUTED } : own;
+  addObject(scope, id, KubeConfigMap, { metadata: { ...metadata, annotations }, ...body });
 }
 
-export function metadata(part: PartProps, name: string, component?: Component): Metadata {
+/** Adds a ServiceAccount. Only pods that request its token get one. */
+export function addServiceAccount(scope: Construct, id: string, metadata: Metadata): void {
+  addObject(scope, id, KubeServiceAccount, { metadata, automountServiceAccountToken: false });
+}
+
+export function addDisruptionBudget(scope: Construct, part: PartProps, name: string, component: Component): void {
+  addObject(scope, 'DisruptionBudget', KubePodDisruptionBudget, {
+    metadata: metadata(part, name, component),
+    spec: {
+      // With one pod down, there is still a majority of Sentinels, a replica and a proxy.
+      maxUnavailable: IntOrString.fromNumber(1),
+      // A pod that is not ready must not block a node drain.
+      unhealthyPodEvictionPolicy: 'AlwaysAllow',
+      selector: { matchLabels: selector(part.topology, component) },
+    },
+  });
+}
+
+/** Adds a custom resource of the Prometheus Operator. */
+export function addPrometheusObject(scope: Construct, id: string, kind: string, metadata: Metadata, spec: object) {
+  new ApiObject(scope, id, { apiVersion: 'monitoring.coreos.com/v1', kind, metadata, spec });
+}
+
+export function intOrString(value: number | string): IntOrString {
+  return typeof value === 'number' ? IntOrString.fromNumber(value) : IntOrString.fromString(value);
+}
+
+/** Returns the metadata of an object. `extra` has the labels and annotations that only this object gets. */
+export function metadata(part: PartProps, name: string, component?: Component, extra?: Partial<Metadata>): Metadata {
   return {
     name,
     namespace: part.namespace,
-    labels: { ...part.labels, ...labels(part.topology, component) },
-    annotations: part.annotations,
+    labels: { ...part.labels, ...extra?.labels, ...labels(part.topology, component) },
+    annotations: { ...part.annotations, ...extra?.annotations },
   };
 }

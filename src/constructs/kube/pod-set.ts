@@ -3,7 +3,8 @@ import { Construct } from 'constructs';
 import { type Component, type Labels, selector } from '../../contract/labels.js';
 import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
-import { addObject, metadata, type PartProps, type VolumeClaim } from './objects.js';
+import { KubeStatefulSet } from './k8s.js';
+import { addDisruptionBudget, addWorkload, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ClaimOptions, PersistenceOptions } from './persistence.js';
 import type { ContainerSpec, Volume } from './pod.js';
 import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';
@@ -73,36 +74,26 @@ export class PodSet extends Construct {
     const { storage } = props;
     const matchLabels = selector(props.topology, props.component);
 
-    addObject(this, 'Resource', 'StatefulSet', metadata(props, props.name, props.component), {
-      spec: {
-        replicas: props.replicas,
-        serviceName: props.headless,
-        // All pods start at once, because after a full outage any of them may be the last master.
-        podManagementPolicy: 'Parallel',
-        updateStrategy: { type: 'RollingUpdate' },
-        // This gives a restarted replica time to catch up before a rolling update continues.
-        minReadySeconds: 15,
-        selector: { matchLabels },
-        template: podTemplate({
-          ...props,
-          user: REDIS_USER,
-          grace: props.pod?.terminationGracePeriod?.toSeconds() ?? GRACE_SECONDS,
-          containers: [props.container, ...(props.extraContainers ?? [])],
-          volumes: volumes(props),
-        }),
-        volumeClaimTemplates: storage && [claim(storage, matchLabels)],
-        persistentVolumeClaimRetentionPolicy: storage?.retention,
-      },
+    addWorkload(this, 'Resource', KubeStatefulSet, metadata(props, props.name, props.component), {
+      replicas: props.replicas,
+      serviceName: props.headless,
+      // All pods start at once, because after a full outage any of them may be the last master.
+      podManagementPolicy: 'Parallel',
+      updateStrategy: { type: 'RollingUpdate' },
+      // This gives a restarted replica time to catch up before a rolling update continues.
+      minReadySeconds: 15,
+      selector: { matchLabels },
+      template: podTemplate({
+        ...props,
+        user: REDIS_USER,
+        grace: props.pod?.terminationGracePeriod?.toSeconds() ?? GRACE_SECONDS,
+        containers: [props.container, ...(props.extraContainers ?? [])],
+        volumes: volumes(props),
+      }),
+      volumeClaimTemplates: storage && [claim(storage, matchLabels)],
+      persistentVolumeClaimRetentionPolicy: storage?.retention,
     });
-    addObject(this, 'DisruptionBudget', 'PodDisruptionBudget', metadata(props, props.name, props.component), {
-      spec: {
-        // With one of three pods down, there is still a majority of Sentinels, and still a replica.
-        maxUnavailable: 1,
-        // A pod that is not ready must not block a node drain.
-        unhealthyPodEvictionPolicy: 'AlwaysAllow',
-        selector: { matchLabels },
-      },
-    });
+    addDisruptionBudget(this, props, props.name, props.component);
   }
 }
 

@@ -1,5 +1,4 @@
 import { type Component, type Labels, labels, selector } from '../../contract/labels.js';
-import { verbatim } from './generated.js';
 import type { PartProps, PodTemplate } from './objects.js';
 import type { ContainerSpec, PodSpec, SidecarSpec, Volume } from './pod.js';
 import { withCpuLimit, withEphemeralStorage } from './pod-limits.js';
@@ -67,13 +66,12 @@ export function podTemplate(props: PodTemplateProps): PodTemplate {
   };
   const complete = withRuntime(withEphemeralStorage(withSidecarPorts(plain)), props.runtime);
   const spec = withCpuLimit(complete, props.defaultCpuLimit);
-  const customized = props.podTemplate?.(spec, component);
   return {
     metadata: {
       labels: { ...props.labels, ...pod.labels, ...props.podLabels, ...labels(props.topology, component) },
       annotations: pod.annotations,
     },
-    spec: customized ? verbatim(customized as PodSpec) : spec,
+    spec: (props.podTemplate?.(spec, component) as PodSpec | undefined) ?? spec,
   };
 }
 

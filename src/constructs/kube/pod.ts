@@ -1,5 +1,26 @@
-import type { PlainManifest } from './generated.js';
 import type * as k8s from './k8s.js';
+
+/** The fields of pods that the generated types spell differently from manifests. */
+interface JsonNames {
+  hostIp: 'hostIP';
+  hostIpc: 'hostIPC';
+  hostPid: 'hostPID';
+  setHostnameAsFqdn: 'setHostnameAsFQDN';
+}
+
+/**
+ * Converts a generated cdk8s-plus type to the form that it has in a manifest: plain strings and numbers, and read-only
+ * lists.
+ */
+export type PlainManifest<T> = T extends readonly (infer Item)[]
+  ? readonly PlainManifest<Item>[]
+  : T extends Date
+    ? string
+    : T extends object
+      ? [T, k8s.Quantity] extends [k8s.Quantity, T]
+        ? string | number
+        : { readonly [Key in keyof T as Key extends keyof JsonNames ? JsonNames[Key] : Key]: PlainManifest<T[Key]> }
+      : T;
 
 export type EnvVar = PlainManifest<k8s.EnvVar>;
 export type VolumeMount = PlainManifest<k8s.VolumeMount>;

@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 import { contentHash } from './hash.js';
-import { addObject, type metadata, type PartProps } from './objects.js';
+import { addConfigMap, type metadata, type PartProps } from './objects.js';
 import type { Volume } from './pod.js';
 
 /**
@@ -50,7 +50,7 @@ export function addProgram(
   if (part.runtime?.programs !== undefined) return [];
   return configMapData(program).map((data, index) => {
     const name = `${meta.name}-${contentHash(data)}`;
-    addObject(scope, index === 0 ? id : `${id}${index + 1}`, 'ConfigMap', { ...meta, name }, { immutable: true, data });
+    addConfigMap(scope, index === 0 ? id : `${id}${index + 1}`, { ...meta, name }, { immutable: true, data });
     return name;
   });
 }

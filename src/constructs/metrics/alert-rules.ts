@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addPrometheusObject, metadata, type PartProps } from '../kube/objects.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
 import { thresholdRules } from './thresholds.js';
@@ -36,11 +36,11 @@ export interface AlertRulesProps extends PartProps {
 export class AlertRules extends Construct {
   constructor(scope: Construct, id: string, props: AlertRulesProps) {
     super(scope, id);
-    const { topology, labels, rules, monitored } = props;
-    const own = metadata({ ...props, labels: { ...labels, ...rules.labels } }, new Names(topology).alerts);
+    const { topology, rules, monitored } = props;
+    const own = metadata(props, new Names(topology).alerts, undefined, rules);
     const groups = rules.shared
       ? [{ name: `redis-sentinel.${topology}.thresholds`, rules: thresholdRules(monitored) }]
       : alertGroups(monitored, rules.runbooks);
-    addObject(this, 'Resource', 'PrometheusRule', own, { spec: { groups } });
+    addPrometheusObject(this, 'Resource', 'PrometheusRule', own, { groups });
   }
 }

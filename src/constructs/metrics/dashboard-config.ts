@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 
@@ -30,17 +30,10 @@ export const GRAFANA_LABEL = { grafana_dashboard: '1' };
 export class DashboardConfig extends Construct {
   constructor(scope: Construct, id: string, props: DashboardConfigProps) {
     super(scope, id);
-    const { topology, labels, annotations, dashboard: options, monitored, hasAlerts } = props;
+    const { topology, dashboard: options, monitored, hasAlerts } = props;
     const name = new Names(topology).dashboard;
-    const own = metadata(
-      {
-        ...props,
-        labels: { ...labels, ...GRAFANA_LABEL, ...options.labels },
-        annotations: annotations || options.annotations ? { ...annotations, ...options.annotations } : undefined,
-      },
-      name,
-    );
+    const own = metadata(props, name, undefined, { ...options, labels: { ...GRAFANA_LABEL, ...options.labels } });
     const text = `${JSON.stringify(dashboard(monitored, hasAlerts), undefined, 1)}\n`;
-    addObject(this, 'Resource', 'ConfigMap', own, { data: { [`${name}.json`]: text } });
+    addConfigMap(this, 'Resource', own, { data: { [`${name}.json`]: text } });
   }
 }

@@ -2,7 +2,14 @@ import type { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Labels, selector, TOPOLOGY } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { addObject, type MonitorEndpoint, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
+import {
+  addPrometheusObject,
+  addService,
+  type MonitorEndpoint,
+  metadata,
+  type PartProps,
+  type ServicePort,
+} from '../kube/objects.js';
 import type { ScrapeEndpoint, ScrapeTarget } from './scrape-targets.js';
 
 /** The kind of Prometheus Operator object that configures scraping. */
@@ -47,26 +54,25 @@ export class Monitors extends Construct {
     const { topology, monitor } = props;
     const name = new Names(topology).metrics(component);
     const matchLabels = selector(topology, component);
-    const own = metadata({ ...props, labels: { ...props.labels, ...monitor.labels } }, name, component);
+    const own = metadata(props, name, component, monitor);
     const monitorEndpoints = endpoints.map((endpoint) => monitored(endpoint, props));
     if (monitor.kind === 'PodMonitor') {
       const spec = { selector: { matchLabels }, podMetricsEndpoints: monitorEndpoints };
-      addObject(this, `${component}-monitor`, 'PodMonitor', own, { spec });
+      addPrometheusObject(this, `${component}-monitor`, 'PodMonitor', own, spec);
       return;
     }
     const metricsLabels = { [METRICS_LABEL]: name };
-    const service = metadata({ ...props, labels: { ...props.labels, ...metricsLabels } }, name, component);
-    addObject(this, `${component}-service`, 'Service', service, {
-      spec: {
-        clusterIP: 'None',
-        publishNotReadyAddresses: true,
-        selector: matchLabels,
-        ports: servicePorts(endpoints),
-      },
+    const service = metadata(props, name, component, { labels: metricsLabels });
+    addService(this, `${component}-service`, service, {
+      clusterIp: 'None',
+      publishNotReadyAddresses: true,
+      selector: matchLabels,
+      ports: servicePorts(endpoints),
     });
-    addObject(this, `${component}-monitor`, 'ServiceMonitor', own, {
+    addPrometheusObject(this, `${component}-monitor`, 'ServiceMonitor', own, {
       // Argo CD overwrites the instance label of the Service, so the monitor must not select by it.
-      spec: { selector: { matchLabels: { [TOPOLOGY]: topology, ...metricsLabels } }, endpoints: monitorEndpoints },
+      selector: { matchLabels: { [TOPOLOGY]: topology, ...metricsLabels } },
+      endpoints: monitorEndpoints,
     });
   }
 }

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
-import { addObject } from '../kube/objects.js';
+import { addConfigMap, addPrometheusObject } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
 import { GRAFANA_LABEL } from './dashboard-config.js';
 import type { MonitoredTopology } from './monitored-topology.js';
@@ -68,9 +68,9 @@ export class SharedMonitoring extends Construct {
     super(scope, id);
     const { namespace, labels, runbooks } = props;
     const spec = { groups: alertGroups(ANY_TOPOLOGY, runbooks) };
-    addObject(this, 'Rules', 'PrometheusRule', { name: `${NAME}-alerts`, namespace, labels }, { spec });
+    addPrometheusObject(this, 'Rules', 'PrometheusRule', { name: `${NAME}-alerts`, namespace, labels }, spec);
     const metadata = { name: `${NAME}-dashboard`, namespace, labels: { ...GRAFANA_LABEL, ...labels } };
     const text = `${JSON.stringify(dashboard({ ...ANY_TOPOLOGY, isSite: true }, true), undefined, 1)}\n`;
-    addObject(this, 'Dashboard', 'ConfigMap', metadata, { data: { [`${NAME}.json`]: text } });
+    addConfigMap(this, 'Dashboard', metadata, { data: { [`${NAME}.json`]: text } });
   }
 }

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { BRIDGE_PROGRAM } from '../../contract/paths.js';
 import { BRIDGE_PORT, BRIDGE_STATUS_PORT } from '../../contract/ports.js';
-import { addService, type ServiceOptions } from '../access/services.js';
+import { addClientService, type ServiceOptions } from '../access/services.js';
 import type { NetworkPeer } from '../kube/objects.js';
 import type { Listener } from '../network/exposure.js';
 import { type CertificateReference, ExternalRedis, type PasswordReference } from './external-redis.js';
@@ -53,8 +53,8 @@ export class BridgeDeployment extends Construct {
         },
       },
     );
-    const port = { name: 'site', port: BRIDGE_PORT, targetPort: 'site', appProtocol: 'tcp' };
-    addService(new Construct(this, 'Service'), { ...props, name, service }, port, 'bridge', 'bridge');
+    const port = { name: 'site', port: BRIDGE_PORT, targetPort: 'site' };
+    addClientService(new Construct(this, 'Service'), { ...props, name, service }, port, 'bridge');
   }
 }
 

@@ -5,7 +5,8 @@ import { topologyOfService } from '../../contract/names.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { KubeDeployment } from '../kube/k8s.js';
+import { addWorkload, metadata, type PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
 import { secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate, secretMode } from '../kube/pod-template.js';
@@ -61,22 +62,20 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
   const { component, name, program } = kind;
   const files = { file: basename(program.path), text: program.text };
   const config = addProgram(scope, 'Program', props, metadata(props, name, component), files);
-  addObject(scope, 'Resource', 'Deployment', metadata(props, name, component), {
-    spec: {
-      replicas: 1,
-      // The head replicates from this pod, and can replicate from only one pod at a time.
-      strategy: { type: 'Recreate' },
-      selector: { matchLabels: selector(props.topology, component) },
-      template: podTemplate({
-        ...props,
-        component,
-        user: NODE_USER,
-        grace: 10,
-        podLabels: { ...labelsFor(props.external), ...props.clientLabels },
-        containers: [containerOf(props, kind)],
-        volumes: volumesOf(props, config),
-      }),
-    },
+  addWorkload(scope, 'Resource', KubeDeployment, metadata(props, name, component), {
+    replicas: 1,
+    // The head replicates from this pod, and can replicate from only one pod at a time.
+    strategy: { type: 'Recreate' },
+    selector: { matchLabels: selector(props.topology, component) },
+    template: podTemplate({
+      ...props,
+      component,
+      user: NODE_USER,
+      grace: 10,
+      podLabels: { ...labelsFor(props.external), ...props.clientLabels },
+      containers: [containerOf(props, kind)],
+      volumes: volumesOf(props, config),
+    }),
   });
 }
 

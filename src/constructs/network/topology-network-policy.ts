@@ -1,18 +1,19 @@
 import { Construct } from 'constructs';
 import { COMPONENT, type Component, clientLabels, selector } from '../../contract/labels.js';
 import { FEED_PORT } from '../../contract/ports.js';
+import { KubeNetworkPolicy, type NetworkPolicySpec } from '../kube/k8s.js';
 import {
   addObject,
+  intOrString,
   type LabelSelector,
   metadata,
   type NetworkEgressRule,
   type NetworkPeer,
-  type NetworkPolicySpec,
   type NetworkPort,
   type PartProps,
 } from '../kube/objects.js';
 import type { Audience, EgressTarget, Listener } from './exposure.js';
-import type { DnsServers, MetricsNetworkOptions, Network } from './network.js';
+import type { DnsServers, MetricsNetworkOptions, Network, NetworkIngressRule } from './network.js';
 
 export interface TopologyNetworkPolicyProps extends PartProps {
   readonly name: string;
@@ -62,19 +63,23 @@ export class TopologyNetworkPolicy extends Construct {
   constructor(scope: Construct, id: string, props: TopologyNetworkPolicyProps) {
     super(scope, id);
     const allowed = [...ingress(props), ...props.network.ingress];
-    const spec: NetworkPolicySpec = {
+    const spec = {
       podSelector: podsOf(props.topology, props.components),
       policyTypes: ['Ingress', 'Egress'],
       // An empty list is omitted. The API server would drop it, so every server-side apply would count as a change.
-      ...(allowed.length > 0 && { ingress: allowed }),
-      egress: [...props.reaches.map((reach) => egress(props, reach)), ...props.network.egress],
-    };
-    addObject(this, 'Resource', 'NetworkPolicy', metadata(props, props.name), { spec });
+      ...(allowed.length > 0 && { ingress: allowed.map(toRuleProps) }),
+      egress: [...props.reaches.map((reach) => egress(props, reach)), ...props.network.egress].map(toRuleProps),
+    } as NetworkPolicySpec;
+    addObject(this, 'Resource', KubeNetworkPolicy, { metadata: metadata(props, props.name), spec });
   }
 }
 
+function toRuleProps({ ports, ...peers }: NetworkIngressRule | NetworkEgressRule) {
+  return { ...peers, ports: ports?.map((one) => ({ ...one, port: one.port ? intOrString(one.port) : undefined })) };
+}
+
 /** Returns one ingress rule for each distinct set of allowed peers. */
-function ingress(props: TopologyNetworkPolicyProps): NonNullable<NetworkPolicySpec['ingress']> {
+function ingress(props: TopologyNetworkPolicyProps): NetworkIngressRule[] {
   const rules = new Map<string, { from?: readonly NetworkPeer[]; ports: NetworkPort[] }>();
   for (const { port, audience: whole } of props.listens ?? []) {
     const audience = whole.filter(

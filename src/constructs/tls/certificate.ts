@@ -1,6 +1,7 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { metadata, type PartProps } from '../kube/objects.js';
 import type { TlsSecret } from '../kube/tls-volume.js';
 import type { Tls, TlsSource } from './tls.js';
 
@@ -21,7 +22,10 @@ export class Certificate extends Construct {
     this.secret = tlsSecretOf(props.topology, props.tls);
     const { source } = props.tls;
     if (source.kind !== 'cert-manager') return;
-    addObject(this, 'Resource', 'Certificate', metadata(props, this.secret.name), {
+    new ApiObject(this, 'Resource', {
+      apiVersion: 'cert-manager.io/v1',
+      kind: 'Certificate',
+      metadata: metadata(props, this.secret.name),
       spec: certificateSpec(source, this.secret.name, props),
     });
   }

@@ -23,7 +23,7 @@ import { addMounts } from './parts/mounts.js';
 import { addCorePolicies, clientPorts } from './parts/network-policies.js';
 import { addMemberServices, addProxyService } from './parts/services.js';
 import { addVerification, VERIFICATION_ID } from './parts/verification.js';
-import { addProxies, addSentinels, addServers, addServiceAccount } from './parts/workloads.js';
+import { addPodAccount, addProxies, addSentinels, addServers } from './parts/workloads.js';
 import { typeViolations } from './prop-types.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';
@@ -132,7 +132,7 @@ export class RedisSentinel extends Construct {
     // The objects appear in the manifest in the order in which they are added.
     const context = contextOf(this, settings);
     this.context = context;
-    addServiceAccount(context);
+    addPodAccount(context);
     this.mounts = addMounts(context);
     this.configMapNames = this.mounts.configMapNames;
     // The mount's `optional` flag is left out. In a `secretKeyRef`, it would let an application start without a

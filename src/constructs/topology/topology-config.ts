@@ -3,7 +3,7 @@ import { Names } from '../../contract/names.js';
 import { GATEWAY_PROGRAM } from '../gateway/gateway-container.js';
 import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../kube/agent-files.js';
 import { contentHash } from '../kube/hash.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import { addProgram, scriptsFor } from '../kube/program.js';
 import { SentinelConfig, type SentinelConfigProps } from '../sentinel/sentinel-config.js';
 import { RedisConfig, type RedisConfigProps } from '../server/redis-config.js';
@@ -45,7 +45,7 @@ export class TopologyConfig extends Construct {
     };
     const names = new Names(props.topology);
     const config = names.config(contentHash(data));
-    addObject(this, 'Resource', 'ConfigMap', metadata(props, config), { immutable: true, data });
+    addConfigMap(this, 'Resource', metadata(props, config), { immutable: true, data });
     this.configMapNames = [
       config,
       ...addProgram(this, 'Agent', props, metadata(props, names.agent), AGENT_PROGRAM),

@@ -24,7 +24,8 @@ import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { NODE_IMAGE } from '../kube/images.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
-import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
+import { KubeJob } from '../kube/k8s.js';
+import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
@@ -140,8 +141,8 @@ export class VerificationJob extends Construct {
       template: this.template(props),
     };
     this.jobName = `${props.topology}-verify-${contentHash(spec)}`;
-    const annotations = { ...props.annotations, ...RECREATED_BY_FLUX };
-    addObject(this, 'Resource', 'Job', metadata({ ...props, annotations }, this.jobName, 'verification'), { spec });
+    const own = metadata(props, this.jobName, 'verification', { annotations: RECREATED_BY_FLUX });
+    addWorkload(this, 'Resource', KubeJob, own, spec);
   }
 
   private template(props: VerificationJobProps): PodTemplate {

@@ -1,16 +1,16 @@
 import type { Construct } from 'constructs';
 import { Proxies } from '../../access/proxies.js';
-import { addObject, metadata } from '../../kube/objects.js';
+import { addServiceAccount, metadata } from '../../kube/objects.js';
 import { SentinelSet } from '../../sentinel/sentinel-set.js';
 import { serverPortsOf } from '../../server/ports.js';
 import { ServerSet } from '../../server/server-set.js';
 import { agentFacts, mayReceive, serverPods } from '../members.js';
 import type { Mounts, TopologyContext } from './context.js';
 
-export function addServiceAccount({ scope, settings, names, part }: TopologyContext): void {
+export function addPodAccount({ scope, settings, names, part }: TopologyContext): void {
   if (settings.pod.serviceAccountName !== undefined) return;
   const account = metadata(part, names.serviceAccount);
-  addObject(scope, 'ServiceAccount', 'ServiceAccount', account, { automountServiceAccountToken: false });
+  addServiceAccount(scope, 'ServiceAccount', account);
 }
 
 export function addServers(context: TopologyContext, mounts: Mounts): Construct {
