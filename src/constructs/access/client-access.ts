@@ -6,7 +6,6 @@ import type { Network } from '../network/network.js';
 import { type BindableContainer, type BindableWorkload, type BindOptions, PlainVolume } from './bindable.js';
 import { type ClientFacts, type ClientSecret, clientEnvironment, userOf } from './client-facts.js';
 import type { Sidecar, SidecarVolume } from './sidecar.js';
-import { SidecarConfigMap } from './sidecar-config-map.js';
 import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
 
 /** The topologies that each container is already bound to, by environment variable prefix. */
@@ -105,8 +104,7 @@ export class ClientAccess {
     const { namespace } = workload.metadata;
     if (namespace === undefined || namespace === this.facts.namespace || this.copies.has(namespace)) return;
     this.copies.add(namespace);
-    const props = { ...this.part, namespace, sidecar: this.sidecar };
-    new SidecarConfigMap(workload, `${this.facts.topology}-sidecar`, props);
+    this.sidecar.addConfig(workload, `${this.facts.topology}-sidecar`, { ...this.part, namespace });
   }
 
   private bindContainer(container: BindableContainer, options: BindOptions): void {

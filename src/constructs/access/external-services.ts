@@ -29,14 +29,10 @@ export interface ExternalServicesProps extends PartProps {
  * Services, so they do not depend on a load balancer.
  */
 export class ExternalServices extends Construct {
-  /** The `host:port` of each Sentinel, for clients outside the cluster. */
-  readonly sentinelAddresses: readonly string[];
-
   constructor(scope: Construct, id: string, props: ExternalServicesProps) {
     super(scope, id);
     const { host, firstPort, type = 'NodePort', annotations, ...loadBalancer } = props.external;
     const { servers, sentinels, topology } = props;
-    this.sentinelAddresses = sentinels.map((_, ordinal) => `${host}:${externalPorts(firstPort, ordinal).sentinel}`);
     for (const pod of new Set([...servers, ...sentinels])) {
       const component: Component = servers.includes(pod) ? 'server' : 'sentinel';
       const meta = metadata(props, new Names(topology).external(pod), component, { annotations });

@@ -3,7 +3,8 @@ import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { hosts } from '../agent/environment.js';
+import { container, livenessProbe, NAMESPACE_VARIABLE, POD_IP_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { KubeDeployment } from '../kube/k8s.js';
 import {
@@ -14,14 +15,14 @@ import {
   metadata,
   type PartProps,
 } from '../kube/objects.js';
-import { type ContainerSpec, type Probe, RESTRICTED_CONTAINER } from '../kube/pod.js';
+import type { ContainerSpec, Probe } from '../kube/pod.js';
 import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { scriptsFor } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import type { ContainerResources } from '../kube/resources.js';
 import type { SpreadOptions } from '../kube/spread.js';
 import type { EgressTarget, Listener } from '../network/exposure.js';
 import { amountOf } from '../schema/quantities.js';
-import { bytes } from '../schema/units.js';
+import { bytes, MIB } from '../schema/units.js';
 import type { ServerPorts } from '../server/ports.js';
 import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
 import drain from './scripts/drain.sh';
@@ -76,7 +77,6 @@ const EXIT_RESERVE_SECONDS = 5;
 /** How long a new proxy may wait for the topology to have a master before the kubelet restarts the proxy. */
 const STARTUP_TIMEOUT_SECONDS = 3600;
 
-const MIB = 2 ** 20;
 /** The memory that HAProxy uses without clients. */
 const PROGRAM_BYTES = 32 * MIB;
 /** The memory that HAProxy needs for a busy client: a 16 KiB buffer for each direction, and the connection state. */
@@ -145,35 +145,32 @@ function configOf({ servers, ports, roles, downAfterMs, mayReceive, grace, resou
   });
 }
 
-/** Returns the DNS name of a server's Service. The trailing dot skips the search domains. */
-function hostOf(server: string, { clusterDomain }: ProxiesProps): string {
-  return `${server}.$(NAMESPACE).svc.${clusterDomain}.`;
-}
-
 function containerOf(props: ProxiesProps): ContainerSpec {
   const probe = (path: string, times: Omit<Probe, 'httpGet'>): Probe => ({
     httpGet: { path, port: 'status' },
     ...times,
   });
   const drainSeconds = props.grace - PRE_STOP_SECONDS - Math.ceil(EXIT_RESERVE_SECONDS / 2);
-  return {
+  return container({
     name: 'haproxy',
     image: props.image,
     // HAProxy runs as a single foreground process. It never reloads, because a configuration change replaces the pod.
     command: ['haproxy', '-db', '-f', `${PROXY_DIR}/haproxy.cfg`],
     env: [
-      { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+      NAMESPACE_VARIABLE,
+      POD_IP_VARIABLE,
       ...variables({
         LOCAL: '127.0.0.1',
-        ...Object.fromEntries(props.servers.map((server, ordinal) => [hostVariable(ordinal), hostOf(server, props)])),
+        ...Object.fromEntries(
+          props.servers.map((server, ordinal) => [hostVariable(ordinal), hosts([server], props.clusterDomain)]),
+        ),
       }),
     ],
     ports: [
       ...props.roles.map((role) => ({ name: role, containerPort: PORTS[role] })),
       { name: 'status', containerPort: PROXY_STATUS_PORT },
     ],
-    resources: resourcesSpec(props.resources),
+    resources: props.resources,
     lifecycle: {
       preStop: {
         exec: { command: ['/bin/sh', `${PROXY_DIR}/drain.sh`, String(PRE_STOP_SECONDS), String(drainSeconds)] },
@@ -187,9 +184,7 @@ function containerOf(props: ProxiesProps): ContainerSpec {
       failureThreshold: STARTUP_TIMEOUT_SECONDS,
     }),
     readinessProbe: probe('/livez', { periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 }),
-    livenessProbe: probe('/livez', { periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }),
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
+    livenessProbe: livenessProbe('status'),
     volumeMounts: [{ name: 'config', mountPath: PROXY_DIR, readOnly: true }],
-  };
+  });
 }

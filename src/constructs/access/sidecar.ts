@@ -1,9 +1,11 @@
 import { type Duration, Size } from 'cdk8s';
+import type { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
+import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import { type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
 import type { PodOptions } from '../kube/pod-options.js';
 import { HAPROXY_USER } from '../kube/pod-template.js';
@@ -98,6 +100,11 @@ export class Sidecar {
     this.data = { 'sidecar.cfg': config, 'follow.lua': follow };
   }
 
+  /** Adds the ConfigMap. Its name never changes, so a new application pod always gets the current configuration. */
+  addConfig(scope: Construct, id: string, part: PartProps): void {
+    addConfigMap(scope, id, metadata(part, this.configMapName), { data: this.data });
+  }
+
   /** A pod annotation with a hash of the configuration, so that a change restarts the application's pods. */
   get annotations(): Readonly<Record<string, string>> {
     return { [`redis-sentinel.cdk8s.io/sidecar-${this.settings.name}`]: contentHash(this.data) };
@@ -113,9 +120,7 @@ export class Sidecar {
       CLIENTS: String(maxClientsOf(memory)),
     };
     const namespaceVariable: EnvVar =
-      namespace === undefined
-        ? { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } }
-        : { name: 'NAMESPACE', value: namespace };
+      namespace === undefined ? NAMESPACE_VARIABLE : { name: 'NAMESPACE', value: namespace };
     return {
       name: this.name,
       image: images.haproxy,

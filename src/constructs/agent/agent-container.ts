@@ -1,6 +1,6 @@
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, PEER_PORT, ROLE_PORT } from '../../contract/ports.js';
-import { container } from '../kube/container.js';
+import { container, livenessProbe, memberMounts } from '../kube/container.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
 import type { Listener } from '../network/exposure.js';
 import type { MemberSetProps } from './engine-container.js';
@@ -45,22 +45,20 @@ export function agentContainer(
   { facts, images, resources }: MemberSetProps,
   { parts, writesExporterPasswords }: AgentRole,
 ): ContainerSpec {
-  return {
-    ...container({
-      name: 'agent',
-      image: images.node,
-      command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
-      env: [...agentEnvironment(facts, parts), ...(writesExporterPasswords ? exporterEnvironment() : [])],
-      resources: resources.agent,
-      volumes: [
-        'config',
-        ...authVolumes(facts.auth),
-        ...(facts.tls ? (['tls'] as const) : []),
-        'data',
-        'run',
-        ...(writesExporterPasswords ? (['exporter'] as const) : []),
-      ],
-    }),
+  return container({
+    name: 'agent',
+    image: images.node,
+    command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
+    env: [...agentEnvironment(facts, parts), ...(writesExporterPasswords ? exporterEnvironment() : [])],
+    resources: resources.agent,
+    volumeMounts: memberMounts([
+      'config',
+      ...authVolumes(facts.auth),
+      ...(facts.tls ? (['tls'] as const) : []),
+      'data',
+      'run',
+      ...(writesExporterPasswords ? (['exporter'] as const) : []),
+    ]),
     ports: [
       { name: 'agent', containerPort: AGENT_PORT },
       ...(parts === 'sentinel'
@@ -71,13 +69,8 @@ export function agentContainer(
           ]),
     ],
     ...(facts.tls && { startupProbe: STARTED }),
-    livenessProbe: {
-      httpGet: { path: '/livez', port: 'agent' },
-      periodSeconds: 10,
-      timeoutSeconds: 5,
-      failureThreshold: 6,
-    },
-  };
+    livenessProbe: livenessProbe('agent'),
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
-import { container, variables } from '../kube/container.js';
+import { container, memberMounts, variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
 import type { ContainerSpec } from '../kube/pod.js';
 import type { PodSetProps } from '../kube/pod-set.js';
@@ -36,16 +36,14 @@ export function engineContainer(
   { images, resources, facts }: MemberSetProps,
 ): ContainerSpec {
   const { engine, grace, tls } = facts;
-  return {
-    ...container({
-      name: part,
-      image: images.engine,
-      resources: resources[part],
-      command: script('launch.sh', part),
-      env: variables({ ENGINE: engine, RUN_DIR, DATA_DIR, GRACE: grace / 1000 }),
-      // With TLS, the engine connects to host names and blocks while it resolves them, so it must not depend on DNS.
-      volumes: ['config', 'data', 'run', ...(tls ? (['hosts'] as const) : [])],
-    }),
+  return container({
+    name: part,
+    image: images.engine,
+    resources: resources[part],
+    command: script('launch.sh', part),
+    env: variables({ ENGINE: engine, RUN_DIR, DATA_DIR, GRACE: grace / 1000 }),
+    // With TLS, the engine connects to host names and blocks while it resolves them, so it must not depend on DNS.
+    volumeMounts: memberMounts(['config', 'data', 'run', ...(tls ? (['hosts'] as const) : [])]),
     ports: [part === 'redis' ? serverPort(facts) : { name: 'sentinel', containerPort: facts.sentinelPort }],
     readinessProbe: {
       httpGet: { path: `/readyz?of=${part}`, port: AGENT_PORT },
@@ -55,7 +53,7 @@ export function engineContainer(
     },
     // A master switches over to a replica before it stops.
     ...(part === 'redis' && { lifecycle: { preStop: { exec: { command: script('switchover.sh') } } } }),
-  };
+  });
 }
 
 /**

@@ -20,7 +20,7 @@ import {
   REDIS_PORT,
   ROLE_PORT,
 } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { Tls } from '../tls/tls.js';
 import type { FailoverSettings } from './failover-options.js';
@@ -105,7 +105,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
     'PING-PERIOD': pollPeriods.ping,
   };
   return [
-    { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+    NAMESPACE_VARIABLE,
     { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
     ...(facts.holdsReplies ? [{ name: 'POD_IPS', valueFrom: { fieldRef: { fieldPath: 'status.podIPs' } } }] : []),
     ...variables({

@@ -1,5 +1,4 @@
-const KIB = 2 ** 10;
-const MIB = 2 ** 20;
+import { KIB, MIB } from '../schema/units.js';
 
 /** The memory of a Sentinel without clients. */
 const BASE_BYTES = 12 * MIB;

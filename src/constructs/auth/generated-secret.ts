@@ -3,14 +3,14 @@ import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import { labels } from '../../contract/labels.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
+import { container, NAMESPACE_VARIABLE } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
 import { KubeJob, KubeRole, KubeRoleBinding } from '../kube/k8s.js';
 import { addObject, addServiceAccount, addWorkload, metadata, type PartProps } from '../kube/objects.js';
-import { RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import type { ContainerResources } from '../kube/resources.js';
 
 const PROGRAM_FILE = 'create-secret.cjs';
 /** The directory in which Kubernetes mounts the ServiceAccount token. */
@@ -75,23 +75,21 @@ function template(props: GeneratedSecretPartProps, account: string, config: read
     token: true,
     restartPolicy: 'Never',
     containers: [
-      {
+      container({
         name: 'create-secret',
         image: props.image,
         command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
         env: [
-          { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+          NAMESPACE_VARIABLE,
           { name: 'SECRET_NAME', value: props.secretName },
           { name: 'SECRET_KEY', value: [secretKey, ...additionalKeys].join(' ') },
           { name: 'PASSWORD_LENGTH', value: String(props.length ?? 43) },
           { name: 'ACCOUNT_DIR', value: ACCOUNT_DIR },
           { name: 'LABELS', value: JSON.stringify({ ...props.labels, ...labels(props.topology, 'secret') }) },
         ],
-        resources: resourcesSpec(props.resources),
-        securityContext: RESTRICTED_CONTAINER,
-        terminationMessagePolicy: 'FallbackToLogsOnError',
+        resources: props.resources,
         volumeMounts: [{ name: 'program', mountPath: PROGRAM_DIR, readOnly: true }],
-      },
+      }),
     ],
     volumes: [configMapsVolume('program', config)],
   });

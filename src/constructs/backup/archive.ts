@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { ARCHIVE_PORT } from '../../contract/ports.js';
+import { livenessProbe, variables } from '../kube/container.js';
 import { KubeDeployment } from '../kube/k8s.js';
 import { addWorkload, metadata } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
@@ -49,8 +50,8 @@ export class Archive extends Construct {
     const { topology, backup } = props;
     const access = readOnlyAccess(props);
     const pod = backupPod(props, backup, access.volumes);
-    const container = backupContainer(props, backup, 'archive', access);
-    const probe = { httpGet: { path: '/livez', port: 'archive' }, periodSeconds: 10, timeoutSeconds: 5 };
+    const archiver = backupContainer(props, backup, 'archive', access);
+    const probe = livenessProbe('archive');
     addWorkload(this, 'Resource', KubeDeployment, metadata(props, new Names(topology).archive, 'archive'), {
       replicas: 1,
       // Two archivers would upload every write twice.
@@ -62,15 +63,15 @@ export class Archive extends Construct {
         sidecars: pod.sidecars.map((rclone) => ({
           ...rclone,
           resources: resourcesSpec(RCLONE_RESOURCES),
-          env: Object.entries(RCLONE).map(([name, value]) => ({ name, value })),
+          env: variables(RCLONE),
         })),
         containers: [
           {
-            ...container,
+            ...archiver,
             resources: resourcesSpec(RESOURCES),
-            env: [...(container.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
+            env: [...(archiver.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
             ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
-            livenessProbe: { ...probe, failureThreshold: 6 },
+            livenessProbe: probe,
             // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
             readinessProbe: { ...probe, failureThreshold: 1 },
           },

@@ -116,7 +116,7 @@ export class Backups extends Construct {
 }
 
 function backupTemplate(props: BackupPodProps, backup: ResolvedBackup): PodTemplate {
-  const { env, mounts, volumes } = readOnlyAccess(props);
+  const { env, volumes } = readOnlyAccess(props);
   const { last, daily, weekly, monthly } = backup.retention ?? {};
   const retention = variables({
     ...(last && { KEEP: last }),
@@ -128,6 +128,6 @@ function backupTemplate(props: BackupPodProps, backup: ResolvedBackup): PodTempl
     ...backupPod(props, backup, volumes),
     component: 'backup',
     restartPolicy: 'Never',
-    containers: [backupContainer(props, backup, 'take', { env: [...env, ...retention], mounts })],
+    containers: [backupContainer(props, backup, 'take', { env: [...env, ...retention], volumes })],
   });
 }

@@ -1,17 +1,16 @@
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { AUTH_DIR, BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
+import { BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
-import { variables } from '../kube/container.js';
+import { container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
-import { type ContainerSpec, type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
+import type { ContainerSpec, EnvVar, Volume } from '../kube/pod.js';
 import { secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, type PodTemplateProps } from '../kube/pod-template.js';
 import { configMapsVolume } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import { tlsVolume } from '../kube/tls-volume.js';
-import type { TopologySide } from '../mover/topology-side.js';
+import type { ContainerResources } from '../kube/resources.js';
+import { clientTlsVolume, mountsOf, type TopologySide } from '../mover/topology-side.js';
 import { RCLONE_SOCKET, RCLONE_SOCKET_MOUNT, rcloneSidecar, rcloneVolumes } from './rclone.js';
 import type { BackupLocation } from './resolved.js';
 
@@ -36,7 +35,6 @@ export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
 /** The variables, mounts and volumes that a container needs to connect to the topology. */
 export interface TopologyAccess {
   readonly env: readonly EnvVar[];
-  readonly mounts: readonly VolumeMount[];
   readonly volumes: readonly Volume[];
 }
 
@@ -57,14 +55,7 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
       BACKUP_PASSWORD_FILE: password ? PASSWORD_FILE : 'none',
       ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
     }),
-    mounts: [
-      ...(password ? [{ name: 'password', mountPath: AUTH_DIR, readOnly: true }] : []),
-      ...(tls ? [{ name: 'tls', mountPath: TLS_DIR, readOnly: true }] : []),
-    ],
-    volumes: [
-      ...secretVolume('password', password, props),
-      ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' ? ['ca'] : undefined),
-    ],
+    volumes: [...secretVolume('password', password, props), ...clientTlsVolume(tls, props)],
   };
 }
 
@@ -72,22 +63,20 @@ export function backupContainer(
   props: BackupPodProps,
   location: BackupLocation,
   command: string,
-  { env, mounts }: Omit<TopologyAccess, 'volumes'>,
+  { env, volumes }: TopologyAccess,
 ): ContainerSpec {
-  return {
+  return container({
     name: 'backup',
     image: props.images.node,
     command: ['node', '--max-old-space-size=256', BACKUP_PROGRAM, command],
-    env: [
-      { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-      ...variables({ FOLDER: location.folder, RCLONE_SOCKET }),
-      ...env,
+    env: [NAMESPACE_VARIABLE, ...variables({ FOLDER: location.folder, RCLONE_SOCKET }), ...env],
+    resources: props.resources,
+    volumeMounts: [
+      { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
+      RCLONE_SOCKET_MOUNT,
+      ...mountsOf(volumes),
     ],
-    resources: resourcesSpec(props.resources),
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: [{ name: 'program', mountPath: PROGRAM_DIR, readOnly: true }, RCLONE_SOCKET_MOUNT, ...mounts],
-  };
+  });
 }
 
 /** The parts of a pod template that all pods of the backup program share. */

@@ -1,10 +1,11 @@
 import { Size } from 'cdk8s';
 import { Names } from '../../contract/names.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
+import { container } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
+import type { ContainerSpec, Volume, VolumeMount } from '../kube/pod.js';
 import { secretMode } from '../kube/pod-template.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import type { ContainerResources } from '../kube/resources.js';
 import type { EgressTarget } from '../network/exposure.js';
 import type { BackupLocation } from './resolved.js';
 import serveRclone from './scripts/serve-rclone.sh';
@@ -27,20 +28,18 @@ const RESOURCES: ContainerResources = {
 
 /** The rclone sidecar. It is the only container that mounts the bucket's credentials. */
 export function rcloneSidecar(image: string, location: BackupLocation, props: PartProps): ContainerSpec {
-  return {
+  return container({
     name: 'rclone',
     image,
     command: ['/bin/sh', `${PROGRAM_DIR}/serve-rclone.sh`, RCLONE_SOCKET, CONFIG_DIR],
-    resources: resourcesSpec(RESOURCES),
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
+    resources: RESOURCES,
     volumeMounts: [
       { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
       RCLONE_SOCKET_MOUNT,
       ...(secretOf(location, props) === undefined ? [] : [{ name: 'rclone', mountPath: CONFIG_DIR, readOnly: true }]),
       ...(location.claim === undefined ? [] : [{ name: 'backups', mountPath: CLAIM_DIR }]),
     ],
-  };
+  });
 }
 
 /**

@@ -1,9 +1,9 @@
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { POD_IP_VARIABLE, variables } from '../kube/container.js';
 import type { PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
-import { prefixed, topologyMounts, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
+import { prefixed, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import { sharesRemote } from './rclone.js';
 import type { BackupLocation, ResolvedRestore } from './resolved.js';
@@ -25,11 +25,12 @@ export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore,
     ...(own && sharesRemote(own, restore, props) && { OWN_FOLDER: own.folder }),
     ...prefixed('TOPOLOGY_', topologyVariables(side)),
   });
-  const env = [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }, ...settings];
+  const env = [POD_IP_VARIABLE, ...settings];
+  const volumes = topologyVolumes(side);
   return podTemplate({
-    ...backupPod(props, restore, topologyVolumes(side)),
+    ...backupPod(props, restore, volumes),
     component: 'backup',
     restartPolicy: 'Never',
-    containers: [backupContainer(props, restore, 'restore', { env, mounts: topologyMounts(side) })],
+    containers: [backupContainer(props, restore, 'restore', { env, volumes })],
   });
 }

@@ -1,11 +1,10 @@
 import type { Size } from 'cdk8s';
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { container, variables } from '../kube/container.js';
 import type { PodTemplate } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
+import type { ContainerSpec } from '../kube/pod.js';
 import { podTemplate, REDIS_USER } from '../kube/pod-template.js';
-import { resourcesSpec } from '../kube/resources.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import type { BackupLocation } from './resolved.js';
 
@@ -50,24 +49,22 @@ export function restoreTestTemplate(props: RestoreTestProps, location: BackupLoc
     user: REDIS_USER,
     restartPolicy: 'Never',
     sidecars: [...pod.sidecars, serverContainer(server)],
-    containers: [backupContainer(props, location, 'test', { env, mounts: [] })],
+    containers: [backupContainer(props, location, 'test', { env, volumes: [] })],
   });
 }
 
 function serverContainer({ image, engine, dataMemory, memory }: TestServer): ContainerSpec {
-  return {
+  return container({
     name: 'server',
     image,
     command: [
       ...[`${engine}-server`, `${CONFIG_DIR}/redis.conf`, '--dir', DUMP_DIR],
       ...['--bind', '127.0.0.1', '--port', `${REDIS_PORT}`, '--appendonly', 'no', '--save', ''],
     ],
-    resources: resourcesSpec({ requests: { cpu: '100m', memory: dataMemory }, limits: { memory } }),
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
+    resources: { requests: { cpu: '100m', memory: dataMemory }, limits: { memory } },
     volumeMounts: [
       { name: 'dump', mountPath: DUMP_DIR },
       { name: 'config', mountPath: CONFIG_DIR, readOnly: true },
     ],
-  };
+  });
 }

@@ -1,7 +1,5 @@
 import { sentinelMaxClients } from '../agent/sentinel-memory.js';
-
-const KIB = 2 ** 10;
-const MIB = 2 ** 20;
+import { KIB, MIB } from '../schema/units.js';
 
 /**
  * The memory that the gateway container uses without clients: Node.js itself, and the buffers of its Sentinel proxies.

@@ -9,7 +9,7 @@ import {
 } from '../../contract/ports.js';
 import type { MemberSetProps } from '../agent/engine-container.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
-import { container, variables } from '../kube/container.js';
+import { container, memberMounts, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
 import { bytes } from '../schema/units.js';
 import { frontConnectionLimits, relayBufferBytes } from './connection-limits.js';
@@ -33,7 +33,7 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
     ...(external && hasSentinel && { external: EXTERNAL_FRONT_PORT }),
   };
   const env = [
-    { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+    NAMESPACE_VARIABLE,
     ...variables({
       BIND: '*',
       LOCAL: '127.0.0.1',
@@ -46,15 +46,13 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
     }),
   ];
   return [
-    {
-      ...container({
-        name: 'gateway',
-        image: images.node,
-        command: ['node', '--v8-pool-size=1', `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
-        env,
-        resources: resources.gateway,
-        volumes: ['config', 'runReadOnly'],
-      }),
+    container({
+      name: 'gateway',
+      image: images.node,
+      command: ['node', '--v8-pool-size=1', `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
+      env,
+      resources: resources.gateway,
+      volumeMounts: memberMounts(['config', 'runReadOnly']),
       ports: Object.entries(ports).map(([name, containerPort]) => ({ name, containerPort })),
       livenessProbe: {
         httpGet: { path: '/livez', port: 'gateway' },
@@ -67,7 +65,7 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
         // period.
         terminationGracePeriodSeconds: 1,
       },
-    },
+    }),
   ];
 }
 

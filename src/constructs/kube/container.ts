@@ -10,7 +10,7 @@ import {
   TLS_DIR,
   USERS_DIR,
 } from '../../contract/paths.js';
-import { type ContainerSpec, type EnvVar, RESTRICTED_CONTAINER } from './pod.js';
+import { type ContainerSpec, type EnvVar, type Probe, RESTRICTED_CONTAINER, type VolumeMount } from './pod.js';
 import { type ContainerResources, resourcesSpec } from './resources.js';
 
 /** The name of the exporter's container and port. */
@@ -40,31 +40,39 @@ const MOUNTS = {
   run: { name: VOLUMES.run, mountPath: RUN_DIR },
   runReadOnly: { name: VOLUMES.run, mountPath: RUN_DIR, readOnly: true },
   exporter: { name: VOLUMES.exporter, mountPath: EXPORTER_DIR },
+  exporterReadOnly: { name: VOLUMES.exporter, mountPath: EXPORTER_DIR, readOnly: true },
   // The kubelet provides its own /etc/hosts only to containers that mount nothing there.
   hosts: { name: VOLUMES.run, mountPath: '/etc/hosts', subPath: HOSTS_FILE, readOnly: true },
 } as const;
 
-export interface ContainerProps {
-  readonly name: string;
-  readonly image: string;
-  readonly command: readonly string[];
-  readonly env: readonly EnvVar[];
+export interface ContainerProps extends Omit<ContainerSpec, 'resources'> {
   readonly resources: ContainerResources;
-  readonly volumes: readonly (keyof typeof MOUNTS)[];
 }
 
-export function container({ name, image, command, env, resources, volumes }: ContainerProps): ContainerSpec {
+/** Returns a container that meets the restricted Pod Security Standard. */
+export function container({ resources, volumeMounts, ...fields }: ContainerProps): ContainerSpec {
   return {
-    name,
-    image,
-    command,
-    env,
+    ...fields,
     resources: resourcesSpec(resources),
     securityContext: RESTRICTED_CONTAINER,
+    // The end of the log then also appears in the status of a failed pod.
     terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: volumes.map((volume) => MOUNTS[volume]),
+    volumeMounts,
   };
 }
+
+/** Returns the mounts of a container in a server or Sentinel pod. */
+export function memberMounts(volumes: readonly (keyof typeof MOUNTS)[]): VolumeMount[] {
+  return volumes.map((volume) => MOUNTS[volume]);
+}
+
+/** Returns a probe that restarts a container whose `/livez` has failed for one minute. */
+export function livenessProbe(port: string): Probe {
+  return { httpGet: { path: '/livez', port }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 };
+}
+
+export const NAMESPACE_VARIABLE = { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } };
+export const POD_IP_VARIABLE = { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } };
 
 export function variables(values: Readonly<Record<string, string | number>>): EnvVar[] {
   return Object.entries(values).map(([name, value]) => ({ name, value: String(value) }));

@@ -1,9 +1,9 @@
 import { amountOf } from '../schema/quantities.js';
+import { MIB } from '../schema/units.js';
 import type { ContainerSpec, PodSpec } from './pod.js';
 import { allContainers, mapContainers } from './pod-runtime.js';
 import { EPHEMERAL_STORAGE } from './resources.js';
 
-const MIB = 2 ** 20;
 /** The space for one container's logs. The kubelet's default is five files of 10 MiB. */
 const LOG_BYTES = 50 * MIB;
 

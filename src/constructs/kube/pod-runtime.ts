@@ -1,9 +1,9 @@
 import { Size } from 'cdk8s';
 import { CONFIG_DIR, PROGRAM_DIR, PROXY_DIR } from '../../contract/paths.js';
 import { INSTALL_PROGRAM, RELEASE_DIR } from '../../contract/release.js';
-import { type ContainerSpec, type PodSpec, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from './pod.js';
+import { container } from './container.js';
+import type { ContainerSpec, PodSpec, Volume, VolumeMount } from './pod.js';
 import { releaseDigest } from './release-files.js';
-import { resourcesSpec } from './resources.js';
 import installShell from './scripts/install-shell.sh';
 
 /** The settings that adapt pods to custom images: where to find the shell, Node.js and this library's programs. */
@@ -117,16 +117,14 @@ function withPath(container: ContainerSpec, directory: string): ContainerSpec {
  * the other containers start, and requests no more than they do.
  */
 function initContainer(name: string, image: string, command: string[], volumeMounts: VolumeMount[]): ContainerSpec {
-  return {
+  return container({
     name,
     image,
     command,
-    resources: resourcesSpec({
+    resources: {
       requests: { cpu: '50m', memory: Size.mebibytes(96) },
       limits: { memory: Size.mebibytes(96) },
-    }),
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
+    },
     volumeMounts,
-  };
+  });
 }

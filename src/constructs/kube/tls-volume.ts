@@ -26,31 +26,20 @@ export type TlsSecretKeys = Required<TlsKeys>;
 /** The names of the mounted TLS files. They do not depend on the keys in the Secret. */
 export const TLS_FILES = { certificate: 'tls.crt', key: 'tls.key', ca: 'ca.crt' } as const;
 
-/** One of the files in a TLS Secret. */
-export type TlsFile = keyof typeof TLS_FILES;
-
 /**
- * Returns a volume with the TLS files. It is mounted as a whole directory, so that the kubelet updates all files
- * atomically after a renewal.
- * @param files the files to mount, by default all. A client without its own certificate needs only `ca`.
+ * Returns a volume with the TLS files that have a key. It is mounted as a whole directory, so that the kubelet updates
+ * all files atomically after a renewal.
  */
 export function tlsVolume(
   name: string,
-  secret: TlsSecret | undefined,
+  secret: { readonly name: string; readonly keys: TlsKeys } | undefined,
   { pod }: PartProps,
-  optional: boolean | undefined,
-  files: readonly TlsFile[] = ['certificate', 'key', 'ca'],
+  optional?: boolean,
 ): Volume[] {
   if (secret === undefined) return [];
-  return [
-    {
-      name,
-      secret: {
-        secretName: secret.name,
-        optional,
-        defaultMode: secretMode(pod),
-        items: files.map((file) => ({ key: secret.keys[file], path: TLS_FILES[file] })),
-      },
-    },
-  ];
+  const items = Object.entries(TLS_FILES).flatMap(([file, path]) => {
+    const key = secret.keys[file as keyof TlsKeys];
+    return key === undefined ? [] : [{ key, path }];
+  });
+  return [{ name, secret: { secretName: secret.name, optional, defaultMode: secretMode(pod), items } }];
 }

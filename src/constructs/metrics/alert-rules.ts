@@ -1,4 +1,4 @@
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { addPrometheusObject, metadata, type PartProps } from '../kube/objects.js';
@@ -24,23 +24,19 @@ export interface AlertRuleOptions {
   readonly shared?: boolean;
 }
 
-export interface AlertRulesProps extends PartProps {
-  readonly rules: AlertRuleOptions;
-  readonly monitored: MonitoredTopology;
-}
-
 /**
- * The PrometheusRule with the topology's alerts. With `rules.shared`, it has no alerts, and only records the topology's
- * thresholds as metrics for the cluster-wide rules.
+ * Adds the PrometheusRule with the topology's alerts. With `rules.shared`, it has no alerts, and only records the
+ * topology's thresholds as metrics for the cluster-wide rules.
  */
-export class AlertRules extends Construct {
-  constructor(scope: Construct, id: string, props: AlertRulesProps) {
-    super(scope, id);
-    const { topology, rules, monitored } = props;
-    const own = metadata(props, new Names(topology).alerts, undefined, rules);
-    const groups = rules.shared
-      ? [{ name: `redis-sentinel.${topology}.thresholds`, rules: thresholdRules(monitored) }]
-      : alertGroups(monitored, rules.runbooks);
-    addPrometheusObject(this, 'Resource', 'PrometheusRule', own, { groups });
-  }
+export function addAlertRules(
+  scope: Construct,
+  part: PartProps,
+  monitored: MonitoredTopology,
+  rules: AlertRuleOptions,
+) {
+  const own = metadata(part, new Names(part.topology).alerts, undefined, rules);
+  const groups = rules.shared
+    ? [{ name: `redis-sentinel.${part.topology}.thresholds`, rules: thresholdRules(monitored) }]
+    : alertGroups(monitored, rules.runbooks);
+  addPrometheusObject(scope, 'AlertRules', 'PrometheusRule', own, { groups });
 }

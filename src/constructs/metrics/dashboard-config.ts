@@ -1,9 +1,6 @@
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
-import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
-import { dashboard } from './dashboard/dashboard.js';
-import type { MonitoredTopology } from './monitored-topology.js';
+import { addConfigMap, type Metadata } from '../kube/objects.js';
 
 /** Options for the ConfigMap with the Grafana dashboard. */
 export interface DashboardOptions {
@@ -17,23 +14,10 @@ export interface DashboardOptions {
   readonly annotations?: Labels;
 }
 
-export interface DashboardConfigProps extends PartProps {
-  readonly dashboard: DashboardOptions;
-  readonly monitored: MonitoredTopology;
-  /** Whether the topology has alert rules. The dashboard then shows the firing alerts. */
-  readonly hasAlerts: boolean;
-}
-
 /** The label by which Grafana's sidecar discovers dashboards. */
 export const GRAFANA_LABEL = { grafana_dashboard: '1' };
 
-export class DashboardConfig extends Construct {
-  constructor(scope: Construct, id: string, props: DashboardConfigProps) {
-    super(scope, id);
-    const { topology, dashboard: options, monitored, hasAlerts } = props;
-    const name = new Names(topology).dashboard;
-    const own = metadata(props, name, undefined, { ...options, labels: { ...GRAFANA_LABEL, ...options.labels } });
-    const text = `${JSON.stringify(dashboard(monitored, hasAlerts), undefined, 1)}\n`;
-    addConfigMap(this, 'Resource', own, { data: { [`${name}.json`]: text } });
-  }
+/** Adds the ConfigMap with a dashboard, as the file `<name>.json`. */
+export function addDashboard(scope: Construct, meta: Metadata, name: string, model: object): void {
+  addConfigMap(scope, 'Dashboard', meta, { data: { [`${name}.json`]: `${JSON.stringify(model, undefined, 1)}\n` } });
 }

@@ -1,6 +1,6 @@
-import { EXPORTER_DIR, EXPORTER_PASSWORDS, TLS_DIR } from '../../contract/paths.js';
+import { EXPORTER_PASSWORDS, TLS_DIR } from '../../contract/paths.js';
 import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
-import { container, EXPORTER, VOLUMES } from '../kube/container.js';
+import { container, EXPORTER, memberMounts, VOLUMES } from '../kube/container.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import type { PodSetProps } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';
@@ -77,15 +77,15 @@ function exporterContainer(props: ExporterProps): ContainerSpec {
     // Without a Sentinel to scrape, the exporter has only one target, and needs no `/scrape` endpoint.
     ...(withSentinel ? [] : ['-disable-scrape-endpoint']),
   ];
-  const base = container({ name: EXPORTER, image, command, env: [], resources, volumes: tls ? ['tls'] : [] });
-  return {
-    ...base,
+  return container({
+    name: EXPORTER,
+    image,
+    command,
+    env: [],
+    resources,
     ports: [{ name: EXPORTER, containerPort: EXPORTER_PORT }],
-    volumeMounts: [
-      ...(base.volumeMounts ?? []),
-      ...(withPassword ? [{ name: VOLUMES.exporter, mountPath: EXPORTER_DIR, readOnly: true }] : []),
-    ],
-  };
+    volumeMounts: [...memberMounts(tls ? ['tls'] : []), ...memberMounts(withPassword ? ['exporterReadOnly'] : [])],
+  });
 }
 
 /** Returns the TLS flags. The exporter reads the files again for each connection. */

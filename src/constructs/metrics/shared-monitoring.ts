@@ -1,8 +1,8 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
-import { addConfigMap, addPrometheusObject } from '../kube/objects.js';
+import { addPrometheusObject } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
-import { GRAFANA_LABEL } from './dashboard-config.js';
+import { addDashboard, GRAFANA_LABEL } from './dashboard-config.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
 
@@ -70,7 +70,6 @@ export class SharedMonitoring extends Construct {
     const spec = { groups: alertGroups(ANY_TOPOLOGY, runbooks) };
     addPrometheusObject(this, 'Rules', 'PrometheusRule', { name: `${NAME}-alerts`, namespace, labels }, spec);
     const metadata = { name: `${NAME}-dashboard`, namespace, labels: { ...GRAFANA_LABEL, ...labels } };
-    const text = `${JSON.stringify(dashboard({ ...ANY_TOPOLOGY, isSite: true }, true), undefined, 1)}\n`;
-    addConfigMap(this, 'Dashboard', metadata, { data: { [`${NAME}.json`]: text } });
+    addDashboard(this, metadata, NAME, dashboard({ ...ANY_TOPOLOGY, isSite: true }, true));
   }
 }

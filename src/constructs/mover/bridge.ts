@@ -25,14 +25,10 @@ export interface BridgeDeploymentProps extends Omit<FeederProps, 'external'> {
  * the head. The pod has no state of its own, so it can be deleted at any time.
  */
 export class BridgeDeployment extends Construct {
-  /** The name of the Deployment, and of the Service that the other site connects to. */
-  readonly serviceName: string;
-
   constructor(scope: Construct, id: string, props: BridgeDeploymentProps) {
     super(scope, id);
     const { server, password = props.secrets.servers, tls, service = {} } = props.otherSite;
     const name = new Names(props.topology).bridge;
-    this.serviceName = name;
     const external = ExternalRedis.server(server, {
       password: password && { secret: password.name, key: password.key },
       tls: tls && { secret: tls.name, keys: tls.keys },

@@ -2,35 +2,28 @@ import { basename } from 'node:path';
 import type { Construct } from 'constructs';
 import { clientLabels, type Labels, selector } from '../../contract/labels.js';
 import { topologyOfService } from '../../contract/names.js';
-import { PROGRAM_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
-import { variables } from '../kube/container.js';
+import { container, livenessProbe, NAMESPACE_VARIABLE, POD_IP_VARIABLE, variables } from '../kube/container.js';
 import { KubeDeployment } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
+import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { secretVolume } from '../kube/pod-set.js';
-import { NODE_USER, podTemplate, secretMode } from '../kube/pod-template.js';
+import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import { TLS_FILES, type TlsFile } from '../kube/tls-volume.js';
+import type { ContainerResources } from '../kube/resources.js';
+import { tlsVolume } from '../kube/tls-volume.js';
 import type { ExternalRedis } from './external-redis.js';
 import {
+  EXTERNAL_AUTH_DIR,
+  EXTERNAL_TLS_DIR,
+  mountsOf,
   prefixed,
+  SOCKET_DIR,
   type TopologySide,
-  topologyMounts,
   topologyVariables,
   topologyVolumes,
   type Variables,
 } from './topology-side.js';
-
-const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
-const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
-
-/**
- * The directory of the Unix socket on which the program accepts commands. Only the program's container mounts this
- * directory, so other containers cannot send commands.
- */
-const SOCKET_DIR = '/run/mover';
 
 /**
  * The settings that are common to the mover (the pod for migrations) and the bridge (the pod that connects two sites).
@@ -62,6 +55,7 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
   const { component, name, program } = kind;
   const files = { file: basename(program.path), text: program.text };
   const config = addProgram(scope, 'Program', props, metadata(props, name, component), files);
+  const volumes = volumesOf(props, config);
   addWorkload(scope, 'Resource', KubeDeployment, metadata(props, name, component), {
     replicas: 1,
     // The head replicates from this pod, and can replicate from only one pod at a time.
@@ -73,8 +67,8 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
       user: NODE_USER,
       grace: 10,
       podLabels: { ...labelsFor(props.external), ...props.clientLabels },
-      containers: [containerOf(props, kind)],
-      volumes: volumesOf(props, config),
+      containers: [containerOf(props, kind, volumes)],
+      volumes,
     }),
   });
 }
@@ -88,18 +82,16 @@ function labelsFor({ server, sentinels }: ExternalRedis): Labels {
   return Object.assign({}, ...topologies.map(clientLabels));
 }
 
-function containerOf(props: FeederProps, kind: FeederKind): ContainerSpec {
+function containerOf(props: FeederProps, kind: FeederKind, volumes: readonly Volume[]): ContainerSpec {
   const { external } = props;
   const { component, statusPort, ports = [] } = kind;
-  const mount = (name: string, mountPath: string, isPresent: boolean) =>
-    isPresent ? [{ name, mountPath, readOnly: true }] : [];
-  return {
+  return container({
     name: component,
     image: props.image,
     command: ['node', '--max-old-space-size=256', kind.program.path],
     env: [
-      { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+      NAMESPACE_VARIABLE,
+      POD_IP_VARIABLE,
       ...variables({
         PORT: statusPort,
         AGENT_PORT,
@@ -111,23 +103,10 @@ function containerOf(props: FeederProps, kind: FeederKind): ContainerSpec {
       }),
     ],
     ports: [{ name: component, containerPort: statusPort }, ...ports],
-    resources: resourcesSpec(props.resources),
-    livenessProbe: {
-      httpGet: { path: '/livez', port: component },
-      periodSeconds: 10,
-      timeoutSeconds: 5,
-      failureThreshold: 6,
-    },
-    securityContext: RESTRICTED_CONTAINER,
-    terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: [
-      ...mount('program', PROGRAM_DIR, true),
-      { name: 'socket', mountPath: SOCKET_DIR },
-      ...topologyMounts(props),
-      ...mount('external-password', EXTERNAL_AUTH_DIR, external.password !== undefined),
-      ...mount('external-tls', EXTERNAL_TLS_DIR, external.tls !== undefined),
-    ],
-  };
+    resources: props.resources,
+    livenessProbe: livenessProbe(component),
+    volumeMounts: mountsOf(volumes),
+  });
 }
 
 function externalVariables({
@@ -155,16 +134,6 @@ function volumesOf(props: FeederProps, config: readonly string[]): Volume[] {
     { name: 'socket', emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
     ...topologyVolumes(props),
     ...secretVolume('external-password', external.password, props),
-    ...externalTls(props),
+    ...tlsVolume('external-tls', external.tls, props),
   ];
-}
-
-function externalTls({ external: { tls }, pod }: FeederProps): Volume[] {
-  if (!tls) return [];
-  const files = Object.keys(TLS_FILES) as TlsFile[];
-  const items = files.flatMap((file) => {
-    const key = tls.keys[file];
-    return key === undefined ? [] : [{ key, path: TLS_FILES[file] }];
-  });
-  return [{ name: 'external-tls', secret: { secretName: tls.name, defaultMode: secretMode(pod), items } }];
 }

@@ -19,14 +19,11 @@ export interface MoverDeploymentProps extends FeederProps {
  * target), and keeps the other side in sync. It has no state of its own, so it can be deleted at any time.
  */
 export class MoverDeployment extends Construct {
-  readonly deploymentName: string;
-
   constructor(scope: Construct, id: string, props: MoverDeploymentProps) {
     super(scope, id);
-    this.deploymentName = new Names(props.topology).mover;
     addFeederDeployment(this, props, {
       component: 'mover',
-      name: this.deploymentName,
+      name: new Names(props.topology).mover,
       program: { path: MOVER_PROGRAM, text: program },
       statusPort: MOVER_PORT,
       variables: { DIRECTION: props.direction },

@@ -1,8 +1,15 @@
-import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
+import {
+  AUTH_DIR,
+  PASSWORD_FILE,
+  PROGRAM_DIR,
+  SENTINEL_AUTH_DIR,
+  SENTINEL_PASSWORD_FILE,
+  TLS_DIR,
+} from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
 import type { InternalUser } from '../../redis/internal-users.js';
 import type { PartProps } from '../kube/objects.js';
-import type { ContainerSpec, Volume } from '../kube/pod.js';
+import type { Volume, VolumeMount } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 
@@ -56,16 +63,35 @@ export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
     ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
     ...(hasSeparateSentinelSecret(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
     // The pod acts as the master of the head, so it always needs the certificate's private key.
-    ...tlsVolume('tls', tls?.secret, props, undefined),
+    ...tlsVolume('tls', tls?.secret, props),
   ];
 }
 
-export function topologyMounts({ secrets, tls }: TopologySide): NonNullable<ContainerSpec['volumeMounts']> {
-  const mount = (name: string, mountPath: string, isPresent: boolean) =>
-    isPresent ? [{ name, mountPath, readOnly: true }] : [];
-  return [
-    ...mount('password', AUTH_DIR, secrets.servers !== undefined),
-    ...mount('sentinel-password', SENTINEL_AUTH_DIR, hasSeparateSentinelSecret(secrets)),
-    ...mount('tls', TLS_DIR, tls !== undefined),
-  ];
+/** Returns the TLS volume of a pod that is only a client. It has the private key only if clients present a certificate. */
+export function clientTlsVolume(tls: TopologySide['tls'], part: PartProps): Volume[] {
+  const secret = tls?.clients === 'none' ? { ...tls.secret, keys: { ca: tls.secret.keys.ca } } : tls?.secret;
+  return tlsVolume('tls', secret, part);
+}
+
+export const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
+export const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
+/**
+ * The directory of the Unix socket on which the program accepts commands. Only the program's container mounts this
+ * directory, so other containers cannot send commands.
+ */
+export const SOCKET_DIR = '/run/mover';
+
+/** The mount of each volume, by the volume's name. */
+const MOUNTS: Readonly<Record<string, Omit<VolumeMount, 'name'>>> = {
+  program: { mountPath: PROGRAM_DIR, readOnly: true },
+  socket: { mountPath: SOCKET_DIR },
+  password: { mountPath: AUTH_DIR, readOnly: true },
+  'sentinel-password': { mountPath: SENTINEL_AUTH_DIR, readOnly: true },
+  tls: { mountPath: TLS_DIR, readOnly: true },
+  'external-password': { mountPath: EXTERNAL_AUTH_DIR, readOnly: true },
+  'external-tls': { mountPath: EXTERNAL_TLS_DIR, readOnly: true },
+};
+
+export function mountsOf(volumes: readonly Volume[]): VolumeMount[] {
+  return volumes.flatMap(({ name }) => (MOUNTS[name] ? [{ name, ...MOUNTS[name] }] : []));
 }

@@ -18,3 +18,6 @@ export function bytes(size: Size): number {
   assertInstance(SIZE, size);
   return Math.floor(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024);
 }
+
+export const KIB = 2 ** 10;
+export const MIB = 2 ** 20;

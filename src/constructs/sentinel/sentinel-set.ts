@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { agentContainer } from '../agent/agent-container.js';
 import { engineContainer, type MemberSetProps } from '../agent/engine-container.js';
@@ -14,17 +14,15 @@ import { exporterParts } from '../metrics/exporter-container.js';
  * A Sentinel stores its vote and the master's address on its volume. If the Sentinels have no volumes, a recreated pod
  * gets the master's address from the other Sentinels.
  */
-export class SentinelSet extends Construct {
+export class SentinelSet extends PodSet {
   constructor(scope: Construct, id: string, props: MemberSetProps) {
-    super(scope, id);
     const { topology, facts } = props;
     const exporter = props.exporter?.sentinels ? props.exporter : undefined;
     const withUser = usesOwnUsers(facts.auth);
     const { servers, sentinels } = facts.auth;
     const withPassword = sentinels === 'own' || (sentinels === 'same' && servers);
     const names = new Names(topology);
-    // This makes `ApiObject.of()` return the StatefulSet.
-    this.node.defaultChild = new PodSet(this, 'Pods', {
+    super(scope, id, {
       ...props,
       name: names.sentinels,
       component: 'sentinel',

@@ -1,8 +1,6 @@
 import { Size } from 'cdk8s';
 import type { Engine } from '../../contract/engine/engine.js';
-
-const KIB = 2 ** 10;
-const MIB = 2 ** 20;
+import { KIB, MIB } from '../schema/units.js';
 
 /**
  * The default `maxmemory` is `memory * MAXMEMORY_SHARE - MAXMEMORY_RESERVE`. The reserve is a fixed size, because even

@@ -1,7 +1,7 @@
 import type { Duration, Size } from 'cdk8s';
 import { supports } from '../../contract/engine/directives.js';
 import type { Engine } from '../../contract/engine/engine.js';
-import { bytes } from '../schema/units.js';
+import { bytes, MIB } from '../schema/units.js';
 import { modulePath, type RedisModule, whyManaged } from './managed-directives.js';
 import { type BudgetOptions, clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
 
@@ -25,8 +25,6 @@ export const MAXMEMORY_POLICIES = [
   'volatile-random',
   'volatile-ttl',
 ] as const;
-
-const MIB = 2 ** 20;
 
 type Directive = readonly [name: string, value: string | number];
 
@@ -103,7 +101,7 @@ export class RedisConfig {
       ...Object.entries(redisConfig)
         // After validation, a managed directive can only repeat the value that it already has.
         .filter(([name]) => whyManaged(name) === undefined)
-        .flatMap(([name, value]) => valuesOf(value).map((one): Directive => [name, one])),
+        .flatMap(([name, value]) => directiveTexts(value).map((one): Directive => [name, one])),
       ...modules.map((module): Directive => ['loadmodule', modulePath(module)]),
     ];
   }
@@ -219,7 +217,7 @@ function atMost(max: number, bytes: number): number {
   return Math.min(max, Math.floor(bytes));
 }
 
-function valuesOf(value: DirectiveValue): (string | number)[] {
+export function directiveTexts(value: DirectiveValue): string[] {
   if (typeof value === 'boolean') return [value ? 'yes' : 'no'];
-  return typeof value === 'string' || typeof value === 'number' ? [value] : [...value];
+  return (Array.isArray(value) ? value : [value]).map(String);
 }

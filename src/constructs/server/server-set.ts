@@ -1,4 +1,4 @@
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { agentContainer } from '../agent/agent-container.js';
 import { engineContainer, type MemberSetProps } from '../agent/engine-container.js';
@@ -19,9 +19,8 @@ export interface ServerSetProps extends MemberSetProps {
  * The agent and the Sentinel start before the server, because the agent decides when the server starts and in which
  * role. They stop after the server, because the switchover at shutdown needs both of them.
  */
-export class ServerSet extends Construct {
+export class ServerSet extends PodSet {
   constructor(scope: Construct, id: string, props: ServerSetProps) {
-    super(scope, id);
     const { topology, facts, withSentinels, resources, exporter } = props;
     const names = new Names(topology);
     const parts = withSentinels ? 'server sentinel' : 'server';
@@ -30,8 +29,7 @@ export class ServerSet extends Construct {
     const withUser = usesOwnUsers(facts.auth);
     const agent = agentContainer(props, { parts, writesExporterPasswords: exporter !== undefined && withPassword });
     const sentinels = withSentinels ? [engineContainer('sentinel', props)] : [];
-    // This makes `ApiObject.of()` return the StatefulSet.
-    this.node.defaultChild = new PodSet(this, 'Pods', {
+    super(scope, id, {
       ...props,
       name: names.servers,
       component: 'server',

@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { metadata, type PartProps } from '../kube/objects.js';
 import type { TlsSecret } from '../kube/tls-volume.js';
@@ -13,22 +13,17 @@ export interface CertificateProps extends PartProps {
   readonly ipAddresses?: readonly string[];
 }
 
-/** The cert-manager Certificate of a topology. Nothing is created if the certificate is in an existing Secret. */
-export class Certificate extends Construct {
-  readonly secret: TlsSecret;
-
-  constructor(scope: Construct, id: string, props: CertificateProps) {
-    super(scope, id);
-    this.secret = tlsSecretOf(props.topology, props.tls);
-    const { source } = props.tls;
-    if (source.kind !== 'cert-manager') return;
-    new ApiObject(this, 'Resource', {
-      apiVersion: 'cert-manager.io/v1',
-      kind: 'Certificate',
-      metadata: metadata(props, this.secret.name),
-      spec: certificateSpec(source, this.secret.name, props),
-    });
-  }
+/** Adds the cert-manager Certificate of a topology, unless the certificate is in an existing Secret. */
+export function addCertificate(scope: Construct, props: CertificateProps): void {
+  const { source } = props.tls;
+  if (source.kind !== 'cert-manager') return;
+  const { name } = tlsSecretOf(props.topology, props.tls);
+  new ApiObject(scope, 'Certificate', {
+    apiVersion: 'cert-manager.io/v1',
+    kind: 'Certificate',
+    metadata: metadata(props, name),
+    spec: certificateSpec(source, name, props),
+  });
 }
 
 export function tlsSecretOf(topology: string, { source, keys }: Tls): TlsSecret {

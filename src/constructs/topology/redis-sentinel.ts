@@ -3,10 +3,10 @@ import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import type { BindableContainer, BindableWorkload, BindOptions } from '../access/bindable.js';
 import { ClientAccess } from '../access/client-access.js';
-import { ClientConfig } from '../access/client-config.js';
 import type { ClientFacts } from '../access/client-facts.js';
+import { clientVariables } from '../access/client-variables.js';
 import { Sidecar } from '../access/sidecar.js';
-import { SidecarConfigMap } from '../access/sidecar-config-map.js';
+import { addConfigMap, metadata } from '../kube/objects.js';
 import type { NamedSecret } from '../kube/reference.js';
 import { type PeerSelector, type PeerSelectorConfig, peerSelectorConfig } from '../network/peer.js';
 import { podsOf } from '../network/topology-network-policy.js';
@@ -141,9 +141,10 @@ export class RedisSentinel extends Construct {
     this.password = servers && { name: servers.name, key: servers.key };
 
     this.sentinelService = addMemberServices(context);
-    new ClientConfig(this, 'ClientConfig', { ...context.part, facts });
+    // The topology's own pods do not use the connection settings for applications, so a change restarts none of them.
+    addConfigMap(this, 'ClientConfig', metadata(context.part, context.names.client), { data: clientVariables(facts) });
     const sidecar = new Sidecar(settings, facts);
-    new SidecarConfigMap(this, 'SidecarConfig', { ...context.part, sidecar });
+    sidecar.addConfig(this, 'SidecarConfig', context.part);
     this.clients = new ClientAccess(facts, sidecar, context.part, settings.network);
     this.masterService = addProxyService(context, 'master');
     this.readService = addProxyService(context, 'read');

@@ -4,14 +4,7 @@ import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import {
-  AUTH_DIR,
-  PASSWORD_FILE,
-  PROGRAM_DIR,
-  SENTINEL_AUTH_DIR,
-  SENTINEL_PASSWORD_FILE,
-  TLS_DIR,
-} from '../../contract/paths.js';
+import { PASSWORD_FILE, PROGRAM_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import {
   CHECKS_TIMEOUT_MS,
@@ -20,18 +13,19 @@ import {
 } from '../../contract/verification-limits.js';
 import type { ProxyRole } from '../access/proxy-config.js';
 import { VERIFICATION_USER } from '../auth/users.js';
-import { variables } from '../kube/container.js';
+import { container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { NODE_IMAGE } from '../kube/images.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
 import { KubeJob } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
+import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
+import type { ContainerResources } from '../kube/resources.js';
+import { TLS_FILES, type TlsSecret } from '../kube/tls-volume.js';
+import { clientTlsVolume, mountsOf } from '../mover/topology-side.js';
 import type { Drill } from './drill.js';
 import { type VerificationOptions, verificationViolations } from './verification-options.js';
 
@@ -148,6 +142,15 @@ export class VerificationJob extends Construct {
   private template(props: VerificationJobProps): PodTemplate {
     const servers = passwordOf(props.secrets);
     const { sentinels } = props.secrets;
+    // The Secrets are not optional here, because the program can check nothing without a password.
+    const volumes = [
+      configMapsVolume('program', this.configMapNames),
+      ...secretVolume('password', servers && { ...servers, optional: undefined }, props),
+      ...(hasSeparateSentinelSecret(props.secrets)
+        ? secretVolume('sentinel-password', sentinels && { ...sentinels, optional: undefined }, props)
+        : []),
+      ...clientTlsVolume(props.tls, props),
+    ];
     return podTemplate({
       ...props,
       component: 'verification',
@@ -155,20 +158,12 @@ export class VerificationJob extends Construct {
       restartPolicy: 'Never',
       grace: 10,
       podLabels: props.clientLabels,
-      containers: [this.container(props)],
-      // The Secrets are not optional here, because the program can check nothing without a password.
-      volumes: [
-        configMapsVolume('program', this.configMapNames),
-        ...secretVolume('password', servers && { ...servers, optional: undefined }, props),
-        ...(hasSeparateSentinelSecret(props.secrets)
-          ? secretVolume('sentinel-password', sentinels && { ...sentinels, optional: undefined }, props)
-          : []),
-        ...tlsVolume('tls', props.tls?.secret, props, undefined, props.tls?.clients === 'none' ? ['ca'] : undefined),
-      ],
+      containers: [this.container(props, volumes)],
+      volumes,
     });
   }
 
-  private container(props: VerificationJobProps): ContainerSpec {
+  private container(props: VerificationJobProps, volumes: readonly Volume[]): ContainerSpec {
     const names = new Names(props.topology);
     const environment = {
       MODE: props.drill?.mode ?? 'verify',
@@ -194,27 +189,14 @@ export class VerificationJob extends Construct {
       READY_TIMEOUT: this.readyTimeout.toSeconds(),
       ...(props.drill && { DRILL_LIMIT: props.drill.limit.toSeconds(), DRILL_WRITERS: props.drill.writers }),
     };
-    return {
+    return container({
       name: 'verify',
       image: props.image ?? NODE_IMAGE,
       command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
-      env: [
-        ...(props.tls ? [{ name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } }] : []),
-        ...variables(environment),
-      ],
-      resources: resourcesSpec(props.resources ?? RESOURCES),
-      securityContext: RESTRICTED_CONTAINER,
-      // The report at the end of the log then also appears in the status of a failed pod.
-      terminationMessagePolicy: 'FallbackToLogsOnError',
-      volumeMounts: [
-        { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
-        ...(props.secrets.servers ? [{ name: 'password', mountPath: AUTH_DIR, readOnly: true }] : []),
-        ...(hasSeparateSentinelSecret(props.secrets)
-          ? [{ name: 'sentinel-password', mountPath: SENTINEL_AUTH_DIR, readOnly: true }]
-          : []),
-        ...(props.tls ? [{ name: 'tls', mountPath: TLS_DIR, readOnly: true }] : []),
-      ],
-    };
+      env: [...(props.tls ? [NAMESPACE_VARIABLE] : []), ...variables(environment)],
+      resources: props.resources ?? RESOURCES,
+      volumeMounts: mountsOf(volumes),
+    });
   }
 }
 

@@ -1,5 +1,7 @@
-import { AlertRules } from '../../metrics/alert-rules.js';
-import { DashboardConfig } from '../../metrics/dashboard-config.js';
+import { metadata } from '../../kube/objects.js';
+import { addAlertRules } from '../../metrics/alert-rules.js';
+import { dashboard } from '../../metrics/dashboard/dashboard.js';
+import { addDashboard, GRAFANA_LABEL } from '../../metrics/dashboard-config.js';
 import { Monitors } from '../../metrics/monitors.js';
 import {
   ARCHIVE_TARGET,
@@ -15,12 +17,15 @@ import { monitoredTopologyOf } from '../monitored-topology.js';
 import type { TopologyContext } from './context.js';
 
 export function addMonitoring(context: TopologyContext): void {
-  const { scope, settings, part } = context;
-  const { monitor, rules, dashboard } = settings.metrics;
-  const monitoringProps = { ...part, monitored: monitoredTopologyOf(settings) };
+  const { scope, settings, part, names } = context;
+  const { monitor, rules, dashboard: options } = settings.metrics;
+  const monitored = monitoredTopologyOf(settings);
   if (monitor) new Monitors(scope, 'Monitors', { ...part, monitor, scraped: scrapeTargets(context) });
-  if (rules) new AlertRules(scope, 'AlertRules', { ...monitoringProps, rules });
-  if (dashboard) new DashboardConfig(scope, 'Dashboard', { ...monitoringProps, dashboard, hasAlerts: !!rules });
+  if (rules) addAlertRules(scope, part, monitored, rules);
+  if (!options) return;
+  const labels = { ...GRAFANA_LABEL, ...options.labels };
+  const meta = metadata(part, names.dashboard, undefined, { ...options, labels });
+  addDashboard(scope, meta, names.dashboard, dashboard(monitored, rules !== undefined));
 }
 
 function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[] {

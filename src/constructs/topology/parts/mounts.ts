@@ -1,22 +1,16 @@
 import { BACKUP_USER } from '../../../redis/internal-users.js';
 import { listedUsers, Password } from '../../auth/password.js';
 import { addBackupPassword } from '../../backup/backup-password.js';
-import { bytes } from '../../schema/units.js';
-import { Certificate } from '../../tls/certificate.js';
-import { aclPropsOf, hasBackupUser, hasGateway } from '../members.js';
+import { addCertificate, tlsSecretOf } from '../../tls/certificate.js';
+import { hasBackupUser } from '../members.js';
 import { tlsAddresses, tlsNames } from '../tls-names.js';
-import { TopologyConfig } from '../topology-config.js';
+import { addConfig } from '../topology-config.js';
 import type { Mounts, TopologyContext } from './context.js';
 
-export function addMounts({ scope, settings, part }: TopologyContext): Mounts {
+export function addMounts(context: TopologyContext): Mounts {
+  const { scope, settings, part } = context;
   const { auth, tls, resources } = settings;
-  const { configMapNames } = new TopologyConfig(scope, 'Config', {
-    ...part,
-    redis: settings,
-    sentinel: { ...settings, memoryLimit: bytes(resources.sentinel.limits.memory) },
-    acl: aclPropsOf(settings),
-    hasGateway: hasGateway(settings),
-  });
+  const configMapNames = addConfig(context);
   const listed = listedUsers(settings.name, auth, settings.verification !== undefined);
   const { secrets } = new Password(scope, 'Password', {
     ...part,
@@ -27,17 +21,10 @@ export function addMounts({ scope, settings, part }: TopologyContext): Mounts {
   });
   const users = Object.fromEntries(listed.map(({ name, secret }) => [name, secret]));
   if (hasBackupUser(settings)) users[BACKUP_USER] = addBackupPassword(scope, part, settings);
-  const certificate =
-    tls &&
-    new Certificate(scope, 'Certificate', {
-      ...part,
-      tls,
-      dnsNames: tlsNames(settings),
-      ipAddresses: tlsAddresses(settings),
-    });
+  if (tls) addCertificate(scope, { ...part, tls, dnsNames: tlsNames(settings), ipAddresses: tlsAddresses(settings) });
   return {
     configMapNames,
     secrets: { ...secrets, ...(Object.keys(users).length > 0 && { users }) },
-    tlsSecret: certificate?.secret,
+    tlsSecret: tls && tlsSecretOf(settings.name, tls),
   };
 }

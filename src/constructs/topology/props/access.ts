@@ -1,4 +1,3 @@
-import { isIP } from 'node:net';
 import type { Labels } from '../../../contract/labels.js';
 import type { ExternalAccessOptions } from '../../access/external-services.js';
 import type { ServiceOptions } from '../../access/services.js';
@@ -7,6 +6,7 @@ import { required } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
 import { QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
 import { externalAccessRules, NODE_PORTS } from './external-access.js';
+import { isCidr } from './kubernetes.js';
 import type { MemberSettings } from './members.js';
 import { annotationRules } from './naming.js';
 import type { NetworkSettings } from './network.js';
@@ -227,7 +227,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
     );
   }
   for (const [index, range] of (loadBalancerSourceRanges ?? []).entries()) {
-    if (isRange(range)) continue;
+    if (isCidr(range)) continue;
     yield violation(
       [...path, 'loadBalancerSourceRanges', index],
       `'${prop}.loadBalancerSourceRanges' must contain CIDR blocks`,
@@ -235,10 +235,4 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
       'Write a range as 10.0.0.0/8, and a single address as 10.0.0.1/32.',
     );
   }
-}
-
-function isRange(text: string): boolean {
-  const [address = '', bits = '', ...more] = text.split('/');
-  const family = isIP(address);
-  return family !== 0 && more.length === 0 && /^\d{1,3}$/.test(bits) && Number(bits) <= (family === 4 ? 32 : 128);
 }

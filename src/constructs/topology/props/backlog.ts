@@ -1,11 +1,10 @@
 import type { Size } from 'cdk8s';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
-import { bytes } from '../../schema/units.js';
+import { bytes, MIB } from '../../schema/units.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import { largestBacklog, memoryBudget } from '../../server/memory-budget.js';
 
-const MIB = 2 ** 20;
 /** The smallest allowed backlog, in bytes. It is Redis' default for `repl-backlog-size`. */
 const MIN_BACKLOG = MIB;
 

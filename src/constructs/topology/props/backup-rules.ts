@@ -1,7 +1,7 @@
 import { isUtcSecond } from '../../../contract/backups/selection.js';
 import type { BackupLocation, ResolvedBackup, ResolvedRestore } from '../../backup/resolved.js';
 import { Schedule } from '../../kube/schedule.js';
-import { isDnsSubdomain, type Violation, violation } from '../../schema/violation.js';
+import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import type { BackupSettings } from './backup.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule, kubernetesRules } from './kubernetes.js';
@@ -20,7 +20,7 @@ export function* backupRules({
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
     yield* locationRules(backup, 'backup', 'to');
-    yield* nameRule(['backup', 'passwordSecret'], backup.passwordSecret, 'Secret');
+    yield* objectNameRules(['backup', 'passwordSecret'], backup.passwordSecret, 'a Secret');
   }
   if (!restore) return;
   yield* selectorRules(restore);
@@ -115,9 +115,9 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
     const value = prop === 'backup' ? folder.replace(/\/[^/]*$/, '') : folder;
     yield violation([prop, key], rule, value, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");
   }
-  yield* nameRule([prop, 'config'], config, 'Secret');
-  yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');
-  yield* nameRule([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'ServiceAccount');
+  yield* objectNameRules([prop, 'config'], config, 'a Secret');
+  yield* objectNameRules([prop, 'claim'], claim, 'a PersistentVolumeClaim');
+  yield* objectNameRules([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'a ServiceAccount');
   if (serviceAccount?.name !== undefined && serviceAccount.annotations) {
     const message = `'${prop}.serviceAccount.annotations' must not be combined with 'name'. Annotate the existing ServiceAccount yourself. The manifests do not change an existing ServiceAccount.`;
     yield { path: [prop, 'serviceAccount', 'annotations'], message };
@@ -128,14 +128,4 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
     const message = `'${prop}.egress' must contain rules with 'to', 'ports' or both. Write a rule such as { ports: [{ protocol: TCP, port: 443 }] }.`;
     yield { path: [prop, 'egress', index], message };
   }
-}
-
-function* nameRule(path: string[], name: string | undefined, kind: string): Generator<Violation> {
-  if (name === undefined || isDnsSubdomain(name)) return;
-  yield violation(
-    path,
-    `'${path.join('.')}' must be the name of a ${kind}`,
-    name,
-    'Use lower-case letters, digits, hyphens and dots.',
-  );
 }

@@ -1,12 +1,10 @@
 import { Size } from 'cdk8s';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
-import { bytes } from '../../schema/units.js';
+import { bytes, MIB } from '../../schema/units.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import { type BudgetOptions, memoryBudget, memoryForData } from '../../server/memory-budget.js';
 import { type BacklogProps, backlogBytes } from './backlog.js';
-
-const MIB = 2 ** 20;
 
 /** The prop that sizes the servers by their data. */
 export interface DataSizeProps {

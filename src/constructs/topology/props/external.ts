@@ -29,12 +29,7 @@ export interface ExternalProps {
   readonly migrateTo?: ExternalRedis;
 }
 
-export interface ExternalSettings {
-  /** The source of a migration into this topology, if there is one. */
-  readonly migrateFrom?: ExternalRedis;
-  /** The target of a migration out of this topology, if there is one. */
-  readonly migrateTo?: ExternalRedis;
-}
+export type ExternalSettings = ExternalProps;
 
 interface SentinelFields extends Pick<ExternalSentinelOptions, 'masterName'> {
   /** The addresses of one or more Sentinels, or of a Service in front of them. */

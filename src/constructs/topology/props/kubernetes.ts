@@ -78,11 +78,10 @@ const labelSelector = kubernetesType<LabelSelector>('LabelSelector', '{ matchLab
   ),
 });
 
-const cidr = checked(text('10.0.0.0/8'), (value) => {
-  const [, address = '', bits] = /^(.*)\/(\d{1,3})$/.exec(value) ?? [];
-  const isValid = isIP(address) !== 0 && Number(bits) <= (isIP(address) === 4 ? 32 : 128);
-  return !isValid && `must be a CIDR block such as 10.0.0.0/8, got ${describeValue(value)}`;
-});
+const cidr = checked(
+  text('10.0.0.0/8'),
+  (value) => !isCidr(value) && `must be a CIDR block such as 10.0.0.0/8, got ${describeValue(value)}`,
+);
 
 export const networkPeer = kubernetesType<NetworkPeer>(
   'NetworkPolicyPeer',
@@ -191,4 +190,10 @@ function checkValues({ operator, values = [] }: NodeSelectorRequirement): string
     return values.length > 0 && `must not have values for ${operator}`;
   }
   return !/^-?\d+$/.test(values.join()) && `must have exactly one integer value for ${operator}, such as ["4"]`;
+}
+
+export function isCidr(text: string): boolean {
+  const [address = '', bits = '', ...more] = text.split('/');
+  const family = isIP(address);
+  return family !== 0 && more.length === 0 && /^\d{1,3}$/.test(bits) && Number(bits) <= (family === 4 ? 32 : 128);
 }

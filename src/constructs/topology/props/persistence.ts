@@ -10,7 +10,7 @@ import {
 import type { Storage } from '../../kube/pod-set.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
-import { bytes } from '../../schema/units.js';
+import { bytes, MIB } from '../../schema/units.js';
 import { mapped } from '../../schema/value-kind.js';
 import { choice, listOf, text, textsByName } from '../../schema/values.js';
 import { atLeast, isDnsSubdomain, type Violation, violation } from '../../schema/violation.js';
@@ -113,8 +113,6 @@ function defaultVolume(memory: Size): Size {
   const threefold = Math.ceil((3 * bytes(memory)) / 2 ** 30);
   return Size.gibibytes(Math.max(8, threefold));
 }
-
-const MIB = 2 ** 20;
 
 export function* persistenceRules(
   settings: PersistenceSettings & ResourceSettings,

@@ -23,6 +23,7 @@ import {
 } from '../../server/memory-budget.js';
 import {
   type DirectiveValue,
+  directiveTexts,
   MAXMEMORY_POLICIES,
   type MaxmemoryPolicy,
   type RedisDirectives,
@@ -234,18 +235,18 @@ function* directiveRules(
       'Write the name as in redis.conf.',
     );
   } else if (managedReason !== undefined) {
-    if (textsOf(value).every((text) => repeatsFixedValue(name, text, chosen))) return;
+    if (directiveTexts(value).every((text) => repeatsFixedValue(name, text, chosen))) return;
     yield {
       path,
       message: `'redisConfig' must not set '${name}', which is managed for you. ${managedReason}`,
     };
-  } else if (textsOf(value).some((text) => text === '' || /\p{Cc}/u.test(text))) {
+  } else if (directiveTexts(value).some((text) => text === '' || /\p{Cc}/u.test(text))) {
     yield {
       path,
       message: `'redisConfig.${name}' must be a single, non-empty line, got ${describeValue(value)}. Write the value as in redis.conf. For an empty value, write '""'.`,
     };
   } else if (name === 'rename-command') {
-    for (const renamed of textsOf(value)) {
+    for (const renamed of directiveTexts(value)) {
       const needed = neededCommand(renamed);
       if (needed === undefined) continue;
       yield {
@@ -254,11 +255,6 @@ function* directiveRules(
       };
     }
   }
-}
-
-function textsOf(value: DirectiveValue): string[] {
-  if (typeof value === 'boolean') return [value ? 'yes' : 'no'];
-  return (Array.isArray(value) ? value : [value]).map(String);
 }
 
 function* moduleRules({ modules, engine, images }: RedisSettings & EngineSettings): Generator<Violation> {

@@ -3,13 +3,12 @@ import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../agent/sentine
 import { MIN_GATEWAY_MEMORY } from '../../gateway/connection-limits.js';
 import type { ContainerResources } from '../../kube/resources.js';
 import { sizeText } from '../../schema/quantities.js';
-import { bytes } from '../../schema/units.js';
+import { bytes, MIB } from '../../schema/units.js';
 import { atLeast, type Violation } from '../../schema/violation.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
 import { millicores } from './resource-defaults.js';
 import type { ContainerResourceOptions, ResourceOptions, ResourceProps, ResourceSettings } from './resources.js';
 
-const MIB = 2 ** 20;
 /**
  * The smallest memory limit of a Node.js container, in bytes. It covers 45 MiB for Node.js itself, plus twice the heap
  * that the agent or a Job needs.
