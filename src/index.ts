@@ -1,30 +1,24 @@
 // The public API. Everything else is internal and may change without notice. `npm run docs` fails if an export mentions
 // a type that is missing here.
 
-export type { BindableContainer, BindableWorkload, BindOptions } from './constructs/access/bindable.js';
-export type { ExternalAccessOptions } from './constructs/access/external-services.js';
-export type { ServiceOptions } from './constructs/access/services.js';
+export type { BindableContainer, BindableWorkload, BindOptions } from './constructs/access/client-access.js';
+export type { ExternalAccessOptions, ServiceOptions } from './constructs/access/services.js';
 export type { SidecarOptions } from './constructs/access/sidecar.js';
 export type { FailoverOptions, PollPeriods } from './constructs/agent/failover-options.js';
 export {
+  type ApplicationUser,
   Auth,
   type AuthOptions,
+  type DefaultUser,
   type ExternalSecretOptions,
   type GeneratedSecretOptions,
   type SecretAuthOptions,
   type SecretKeyOptions,
   type SecretStoreReference,
   SentinelAuth,
+  type UserSecret,
 } from './constructs/auth/auth.js';
-export type { ApplicationUser, DefaultUser, UserSecret } from './constructs/auth/users.js';
-export type { BackupServiceAccountOptions } from './constructs/backup/resolved.js';
-export type {
-  NodeAffinity,
-  NodeSelector,
-  NodeSelectorRequirement,
-  NodeSelectorTerm,
-  PreferredSchedulingTerm,
-} from './constructs/kube/node-affinity.js';
+export type { BackupServiceAccountOptions } from './constructs/backup/backup-pod.js';
 export type {
   ClaimRetention,
   IpBlock,
@@ -44,40 +38,48 @@ export {
   type VolumeOptions,
 } from './constructs/kube/persistence.js';
 export type { ContainerSpec, PodSpec, Volume } from './constructs/kube/pod.js';
-export type {
-  AffinityOptions,
-  PodOptions,
-  PodTemplateHook,
-  PodUser,
-  Toleration,
+export {
+  type AffinityOptions,
+  type NodeAffinity,
+  type NodeSelector,
+  type NodeSelectorRequirement,
+  type NodeSelectorTerm,
+  type PodOptions,
+  type PodTemplateHook,
+  type PodUser,
+  type PreferredSchedulingTerm,
+  Spread,
+  type SpreadOptions,
+  type Toleration,
 } from './constructs/kube/pod-options.js';
 export type { NamedResource, NamedSecret, NameOrResource } from './constructs/kube/reference.js';
-export { Spread, type SpreadOptions } from './constructs/kube/spread.js';
 export type { TlsKeys } from './constructs/kube/tls-volume.js';
-export type { AlertRuleOptions } from './constructs/metrics/alert-rules.js';
-export type { DashboardOptions } from './constructs/metrics/dashboard-config.js';
+export type { DashboardOptions } from './constructs/metrics/dashboard/dashboard.js';
 export type { MonitorKind, MonitorOptions } from './constructs/metrics/monitors.js';
+export type { AlertRuleOptions } from './constructs/metrics/rules/alerts.js';
 export { SharedMonitoring, type SharedMonitoringProps } from './constructs/metrics/shared-monitoring.js';
-export type { OtherSite, OtherSiteTls } from './constructs/mover/bridge.js';
-export type { CertificateKeys, CertificateReference, PasswordReference } from './constructs/mover/external-redis.js';
 export {
+  type CertificateKeys,
+  type CertificateReference,
   ExternalRedis,
   type ExternalRedisOptions,
   type ExternalSentinelOptions,
   type ExternalTlsOptions,
+  type PasswordReference,
 } from './constructs/mover/external-redis.js';
-export type { NetworkIngressRule } from './constructs/network/network.js';
+export type { OtherSite, OtherSiteTls } from './constructs/mover/feeder-deployment.js';
 export {
   type ClientNetworkOptions,
   type DnsServers,
   type MetricsNetworkOptions,
   Network,
+  type NetworkIngressRule,
   type OpenNetworkOptions,
 } from './constructs/network/network.js';
-export type { PeerSelector, PeerSelectorConfig } from './constructs/network/peer.js';
-export type { Violation } from './constructs/schema/violation.js';
+export type { PeerSelector, PeerSelectorConfig } from './constructs/network/topology-network-policy.js';
+export { TopologyValidationError, type Violation } from './constructs/schema/violation.js';
 export type { RedisModule } from './constructs/server/managed-directives.js';
-export { Maxmemory } from './constructs/server/maxmemory.js';
+export { Maxmemory } from './constructs/server/memory-budget.js';
 export { Profile } from './constructs/server/profile.js';
 export type { DirectiveValue, MaxmemoryPolicy, RedisDirectives } from './constructs/server/redis-config.js';
 export {
@@ -103,8 +105,6 @@ export type { WriteSafetyOptions } from './constructs/topology/props/safety.js';
 export type { RedisSentinelProps } from './constructs/topology/props.js';
 export { RedisSentinel } from './constructs/topology/redis-sentinel.js';
 export { Sentinels, type SeparateSentinelsOptions } from './constructs/topology/sentinels.js';
-export { TopologyValidationError } from './constructs/topology/validation-error.js';
-export { Drill, type DrillOptions } from './constructs/verification/drill.js';
-export type { VerificationOptions } from './constructs/verification/verification-options.js';
+export { Drill, type DrillOptions, type VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineOptions } from './contract/engine/engine.js';
 export type { Component, Labels } from './contract/labels.js';

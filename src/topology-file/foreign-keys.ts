@@ -1,4 +1,4 @@
-import { USE_EXTERNAL_ACCESS } from '../constructs/topology/props/external-access.js';
+import { USE_EXTERNAL_ACCESS } from '../constructs/topology/props/access.js';
 import { REDIS_VERSION } from '../contract/versions/images.js';
 
 /** A key from another chart or operator, and the advice to show if a user writes that key in a topology file. */

@@ -1,5 +1,5 @@
 import { Profile } from '../../src/constructs/server/profile.js';
-import { Topology } from '../../src/constructs/topology/topology.js';
+import { Topology } from '../../src/constructs/topology/settings.js';
 import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
 import { time } from '../../src/simulator/scenarios/figures.js';
 import type { SimulationJob } from '../../src/simulator/scenarios/job.js';

@@ -1,4 +1,4 @@
-import { USE_EXTERNAL_ACCESS } from '../../constructs/topology/props/external-access.js';
+import { USE_EXTERNAL_ACCESS } from '../../constructs/topology/props/access.js';
 import { disabledCommands, redisConf, sentinelConf } from './directives.js';
 import {
   below,

@@ -1,8 +1,7 @@
 import { ReadContext } from '../../constructs/schema/read-context.js';
 import { topologyKeys } from '../../constructs/topology/keys.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
-import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { Topology } from '../../constructs/topology/topology.js';
+import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
 import type { KeyPath, TopologyDraft } from './draft.js';
 
 /** How many times `finalize` may validate the draft and drop invalid values. The limit prevents an endless loop. */

@@ -1,12 +1,104 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, type ApiObjectMetadataDefinition } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 import { clientLabels } from '../../contract/labels.js';
 import type { PartProps } from '../kube/objects.js';
-import { nameOf } from '../kube/reference.js';
+import { type NameOrResource, nameOf } from '../kube/reference.js';
 import type { Network } from '../network/network.js';
-import { type BindableContainer, type BindableWorkload, type BindOptions, PlainVolume } from './bindable.js';
+import { optionsOf } from '../schema/mappings.js';
 import { type ClientFacts, type ClientSecret, clientEnvironment, userOf } from './client-facts.js';
-import type { Sidecar, SidecarVolume } from './sidecar.js';
-import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
+import { portsOf, type Sidecar, type SidecarOptions, type SidecarVolume } from './sidecar.js';
+
+/** Options for connecting an application's container to the topology. */
+export interface BindOptions {
+  /**
+   * The name of the container or init container to bind, if the workload has several.
+   * @default - the first container
+   */
+  readonly container?: string;
+  /**
+   * The prefix of the environment variables. A container that uses several topologies needs a different prefix for each
+   * topology.
+   * @default REDIS
+   */
+  readonly prefix?: string;
+  /**
+   * The user from `auth.users` that the application logs in as. Required if there are several users. During the
+   * stage `defaultUser: used`, the application still logs in as the default user.
+   * @default - the only user
+   */
+  readonly user?: string;
+  /**
+   * Also sets `<prefix>_PASSWORD`, for programs that cannot read the password from a file. The variable is visible to
+   * anyone who can inspect the container, and is not updated when the Secret changes.
+   * @default false
+   */
+  readonly passwordInEnvironment?: boolean;
+  /**
+   * The Secret to read the password from: a copy of the topology's Secret in the application's namespace.
+   * @default - the topology's Secret, which only pods in the topology's namespace can mount
+   */
+  readonly secret?: NameOrResource;
+  /**
+   * The Secret to read the CA certificates from: a copy of the topology's TLS Secret in the application's namespace.
+   * Only used with TLS.
+   * @default - the topology's Secret
+   */
+  readonly caSecret?: NameOrResource;
+  /**
+   * Adds a proxy to the application's pod, for clients without good Sentinel or TLS support. The proxy routes
+   * `127.0.0.1:6379` to the master and closes connections when the master changes. The application gets this address
+   * instead of the Sentinels' addresses.
+   * @default false
+   */
+  readonly sidecar?: boolean | SidecarOptions;
+}
+
+/** A container from cdk8s-plus-27 or any later version. This interface avoids a dependency on cdk8s-plus. */
+export interface BindableContainer {
+  /** The name of the container. */
+  readonly name: string;
+  /** The environment variables of the container. */
+  // biome-ignore lint/suspicious/noExplicitAny: Each version of cdk8s-plus has its own `EnvValue` class.
+  readonly env: { addVariable(name: string, value: any): void };
+  /** Mounts a volume into the container. */
+  // biome-ignore lint/suspicious/noExplicitAny: Each version of cdk8s-plus has its own `Volume` class.
+  mount(path: string, storage: any, options?: { readonly readOnly?: boolean }): void;
+}
+
+/** A Pod, Deployment, StatefulSet, DaemonSet, Job or CronJob from cdk8s-plus-27 or any later version. */
+export interface BindableWorkload extends IConstruct {
+  /** The metadata of the workload. */
+  readonly metadata: { readonly namespace?: string };
+  /** The metadata of the workload's pods. */
+  readonly podMetadata: Pick<ApiObjectMetadataDefinition, 'addLabel' | 'addAnnotation'>;
+  /** The main containers. */
+  readonly containers: readonly BindableContainer[];
+  /** The init containers. */
+  readonly initContainers: readonly BindableContainer[];
+  /** Adds an init container. */
+  addInitContainer(container: { readonly name: string; readonly image: string }): BindableContainer;
+}
+
+/**
+ * Wraps a plain Kubernetes volume spec so that every version of cdk8s-plus can mount it. Using the `Volume` class of
+ * cdk8s-plus would tie this library to one version.
+ */
+class PlainVolume {
+  readonly name: string;
+
+  constructor(private readonly spec: { readonly name: string }) {
+    this.name = spec.name;
+  }
+
+  asVolume(): this {
+    return this;
+  }
+
+  /** cdk8s-plus calls this method to render the volume. */
+  _toKube(): object {
+    return this.spec;
+  }
+}
 
 /** The topologies that each container is already bound to, by environment variable prefix. */
 const boundPrefixes = new WeakMap<BindableContainer, ReadonlyMap<string, ClientAccess>>();
@@ -194,4 +286,40 @@ function containerOf(workload: BindableWorkload, name?: string): BindableContain
     `'bind' must be given a workload with ${name === undefined ? 'a container' : `the container '${name}'`}, ` +
       `but '${workload.node.path}' has ${names}. Add the container before you call bind().`,
   );
+}
+
+/**
+ * Returns the environment variables and Secrets of an application that connects through the sidecar. The application
+ * needs no Sentinel or TLS settings, because the sidecar handles both.
+ */
+function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}) {
+  const { prefix = 'REDIS', user } = options;
+  const { port, readPort } = portsOf(optionsOf(options.sidecar) ?? {});
+  const { secrets, variables } = clientEnvironment(
+    { ...facts, tls: undefined, master: undefined, read: undefined, sentinelPassword: undefined },
+    prefix,
+    user,
+  );
+  const sentinelVariables = [`${prefix}_SENTINELS`, `${prefix}_MASTER_NAME`];
+  return {
+    secrets,
+    variables: {
+      [`${prefix}_HOST`]: '127.0.0.1',
+      [`${prefix}_PORT`]: String(port),
+      [`${prefix}_READ_PORT`]: String(readPort),
+      ...Object.fromEntries(Object.entries(variables).filter(([name]) => !sentinelVariables.includes(name))),
+    },
+  };
+}
+
+/**
+ * Returns the variable with the sidecar's `redis://` URL. The URL includes the credentials only with
+ * `passwordInEnvironment`.
+ */
+function sidecarUrl(facts: ClientFacts, options: BindOptions): [string, { value: string }] {
+  const { prefix = 'REDIS', passwordInEnvironment } = options;
+  const user = userOf(facts, options.user);
+  const hasPassword = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
+  const login = hasPassword ? `${user?.name ?? ''}:$(${prefix}_PASSWORD)@` : '';
+  return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(optionsOf(options.sidecar) ?? {}).port}` }];
 }

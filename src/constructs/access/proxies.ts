@@ -4,7 +4,14 @@ import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
 import { hosts } from '../agent/environment.js';
-import { container, livenessProbe, NAMESPACE_VARIABLE, POD_IP_VARIABLE, variables } from '../kube/container.js';
+import {
+  type ContainerResources,
+  container,
+  livenessProbe,
+  NAMESPACE_VARIABLE,
+  POD_IP_VARIABLE,
+  variables,
+} from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { KubeDeployment } from '../kube/k8s.js';
 import {
@@ -16,13 +23,11 @@ import {
   type PartProps,
 } from '../kube/objects.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
+import type { SpreadOptions } from '../kube/pod-options.js';
 import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { scriptsFor } from '../kube/program.js';
-import type { ContainerResources } from '../kube/resources.js';
-import type { SpreadOptions } from '../kube/spread.js';
-import type { EgressTarget, Listener } from '../network/exposure.js';
-import { amountOf } from '../schema/quantities.js';
-import { bytes, MIB } from '../schema/units.js';
+import type { EgressTarget, Listener } from '../network/topology-network-policy.js';
+import { amountOf, bytes, MIB } from '../schema/quantities.js';
 import type { ServerPorts } from '../server/ports.js';
 import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
 import drain from './scripts/drain.sh';

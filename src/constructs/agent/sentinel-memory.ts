@@ -1,4 +1,4 @@
-import { KIB, MIB } from '../schema/units.js';
+import { KIB, MIB } from '../schema/quantities.js';
 
 /** The memory of a Sentinel without clients. */
 const BASE_BYTES = 12 * MIB;

@@ -1,21 +1,40 @@
 import { basename } from 'node:path';
 import program from 'program:programs/backup/main.ts';
+import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { BACKUP_PROGRAM } from '../../contract/paths.js';
-import { variables } from '../kube/container.js';
+import { BACKUP_PROGRAM, CONFIG_DIR } from '../../contract/paths.js';
+import { AGENT_PORT, ARCHIVE_PORT, FEED_PORT, REDIS_PORT } from '../../contract/ports.js';
+import { GeneratedSecret } from '../auth/password.js';
+import {
+  type ContainerResources,
+  container,
+  livenessProbe,
+  POD_IP_VARIABLE,
+  resourcesSpec,
+  variables,
+} from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
-import { IGNORE_DISRUPTIONS } from '../kube/job.js';
-import { KubeCronJob, KubeJob } from '../kube/k8s.js';
-import { addServiceAccount, addWorkload, metadata, type PodTemplate } from '../kube/objects.js';
-import { podTemplate } from '../kube/pod-template.js';
+import { KubeCronJob, KubeDeployment, KubeJob } from '../kube/k8s.js';
+import { addServiceAccount, addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
+import type { ContainerSpec } from '../kube/pod.js';
+import type { SecretKey } from '../kube/pod-set.js';
+import { IGNORE_DISRUPTIONS, podTemplate, REDIS_USER } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';
-import { Archive } from './archive.js';
-import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
-import { RCLONE_SCRIPTS } from './rclone.js';
-import type { ResolvedBackup, ResolvedRestore } from './resolved.js';
-import { restoreTemplate } from './restore-job.js';
-import { restoreTestTemplate, type TestServer } from './restore-test.js';
+import { prefixed, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
+import {
+  type BackupLocation,
+  type BackupPodProps,
+  backupContainer,
+  backupPod,
+  RCLONE_SCRIPTS,
+  type ResolvedBackup,
+  type ResolvedRestore,
+  readOnlyAccess,
+  sharesRemote,
+} from './backup-pod.js';
 
 /** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
 const CATCH_UP_SECONDS = 12 * 3600;
@@ -130,4 +149,188 @@ function backupTemplate(props: BackupPodProps, backup: ResolvedBackup): PodTempl
     restartPolicy: 'Never',
     containers: [backupContainer(props, backup, 'take', { env: [...env, ...retention], volumes })],
   });
+}
+
+/**
+ * Returns the template of the pod that loads a backup into a topology that is waiting for its data. The head replicates
+ * the backup from this pod.
+ *
+ * Unlike the other backup pods, this pod needs the topology's password, to sign its requests to the agent.
+ * @param own the location of the topology's own backups, which the pod checks for newer data
+ */
+function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {
+  const side = { ...props, user: props.hasUsers ? ('mover' as const) : undefined };
+  const settings = variables({
+    AGENT_PORT,
+    FEED_PORT,
+    ...(restore.allowFunctions && { ALLOW_FUNCTIONS: 'yes' }),
+    [SELECTOR_VARIABLE]: JSON.stringify(restore.selector),
+    ...(own && sharesRemote(own, restore, props) && { OWN_FOLDER: own.folder }),
+    ...prefixed('TOPOLOGY_', topologyVariables(side)),
+  });
+  const env = [POD_IP_VARIABLE, ...settings];
+  const volumes = topologyVolumes(side);
+  return podTemplate({
+    ...backupPod(props, restore, volumes),
+    component: 'backup',
+    restartPolicy: 'Never',
+    containers: [backupContainer(props, restore, 'restore', { env, volumes })],
+  });
+}
+
+/** The directory in which the test server stores the dump that it receives as a replica. */
+const DUMP_DIR = '/dump';
+
+/** The disposable server of a restore test. It has the image and the configuration of the topology's servers. */
+export interface TestServer {
+  readonly image: string;
+  /** The prefix of the server's executable, `redis` or `valkey`. */
+  readonly engine: string;
+  /** The ConfigMap with the topology's `redis.conf`. */
+  readonly config: string;
+  /**
+   * The memory that the test server needs for a full data set. It excludes the memory for clients, replicas and forks,
+   * because a test server has none of these.
+   */
+  readonly dataMemory: Size;
+  /** The memory limit of the topology's servers. */
+  readonly memory: Size;
+}
+
+export interface RestoreTestProps extends BackupPodProps {
+  readonly server: TestServer;
+}
+
+/**
+ * Returns the template of a pod that restores a backup into a disposable server. The pod has no password. It contacts
+ * the topology only to ask the agents for the ID of the current installation, which selects the backups to test.
+ */
+function restoreTestTemplate(props: RestoreTestProps, location: BackupLocation): PodTemplate {
+  const { server, servers = [] } = props;
+  const env = variables({ AGENTS: servers.map((host) => `${host}:${AGENT_PORT}`).join(','), SERVER_PORT: REDIS_PORT });
+  const pod = backupPod({ ...props, clientLabels: {} }, location, [
+    { name: 'config', configMap: { name: server.config } },
+    // A dump is no larger than the data in memory.
+    { name: 'dump', emptyDir: { sizeLimit: server.memory.asString() } },
+  ]);
+  return podTemplate({
+    ...pod,
+    component: 'backup',
+    user: REDIS_USER,
+    restartPolicy: 'Never',
+    sidecars: [...pod.sidecars, serverContainer(server)],
+    containers: [backupContainer(props, location, 'test', { env, volumes: [] })],
+  });
+}
+
+function serverContainer({ image, engine, dataMemory, memory }: TestServer): ContainerSpec {
+  return container({
+    name: 'server',
+    image,
+    command: [
+      ...[`${engine}-server`, `${CONFIG_DIR}/redis.conf`, '--dir', DUMP_DIR],
+      ...['--bind', '127.0.0.1', '--port', `${REDIS_PORT}`, '--appendonly', 'no', '--save', ''],
+    ],
+    resources: { requests: { cpu: '100m', memory: dataMemory }, limits: { memory } },
+    volumeMounts: [
+      { name: 'dump', mountPath: DUMP_DIR },
+      { name: 'config', mountPath: CONFIG_DIR, readOnly: true },
+    ],
+  });
+}
+
+export interface ArchiveProps extends BackupPodProps {
+  readonly backup: ResolvedBackup;
+}
+
+/**
+ * The environment of the archiver's rclone sidecar. Each segment (a file of archived writes) is uploaded in one
+ * request. rclone has short timeouts and few retries, because the archiver itself retries and reports errors.
+ */
+const ARCHIVE_RCLONE_SETTINGS = {
+  RCLONE_STREAMING_UPLOAD_CUTOFF: '16M',
+  RCLONE_TIMEOUT: '30s',
+  RCLONE_CONTIMEOUT: '10s',
+  RCLONE_LOW_LEVEL_RETRIES: '2',
+};
+
+/**
+ * The archiver's resources. It uses 95 MiB at 2,000 writes per second, plus up to 64 MiB while the bucket is
+ * unavailable.
+ */
+const ARCHIVE_RESOURCES: ContainerResources = {
+  requests: { cpu: '50m', memory: Size.mebibytes(192) },
+  limits: { memory: Size.mebibytes(512) },
+};
+/** The resources of the rclone sidecar. It uses 129 MiB at 2,000 writes per second. */
+const ARCHIVE_RCLONE_RESOURCES: ContainerResources = {
+  requests: { cpu: '10m', memory: Size.mebibytes(160) },
+  limits: { memory: Size.mebibytes(256) },
+};
+
+/**
+ * The archiver: a Deployment that uploads all writes every few seconds, for point-in-time recovery. It keeps no state
+ * of its own.
+ */
+class Archive extends Construct {
+  constructor(scope: Construct, id: string, props: ArchiveProps) {
+    super(scope, id);
+    const { topology, backup } = props;
+    const access = readOnlyAccess(props);
+    const pod = backupPod(props, backup, access.volumes);
+    const archiver = backupContainer(props, backup, 'archive', access);
+    const probe = livenessProbe('archive');
+    addWorkload(this, 'Resource', KubeDeployment, metadata(props, new Names(topology).archive, 'archive'), {
+      replicas: 1,
+      // Two archivers would upload every write twice.
+      strategy: { type: 'Recreate' },
+      selector: { matchLabels: selector(topology, 'archive') },
+      template: podTemplate({
+        ...pod,
+        component: 'archive',
+        sidecars: pod.sidecars.map((rclone) => ({
+          ...rclone,
+          resources: resourcesSpec(ARCHIVE_RCLONE_RESOURCES),
+          env: variables(ARCHIVE_RCLONE_SETTINGS),
+        })),
+        containers: [
+          {
+            ...archiver,
+            resources: resourcesSpec(ARCHIVE_RESOURCES),
+            env: [...(archiver.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
+            ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
+            livenessProbe: probe,
+            // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
+            readinessProbe: { ...probe, failureThreshold: 1 },
+          },
+        ],
+      }),
+    });
+  }
+}
+
+export interface BackupPasswordOptions {
+  readonly backup?: ResolvedBackup;
+  readonly images: { readonly node: string };
+  readonly resources: { readonly jobs: ContainerResources };
+}
+
+/**
+ * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
+ * `backup.passwordSecret` is set. The password is independent of the topology's password, so that the pods that take
+ * backups hold no password that allows writes.
+ */
+export function addBackupPassword(scope: Construct, part: PartProps, options: BackupPasswordOptions): SecretKey {
+  const existing = options.backup?.passwordSecret;
+  const secret = { name: existing ?? new Names(part.topology).backupSecret, key: 'password' };
+  if (existing === undefined) {
+    new GeneratedSecret(scope, 'BackupPassword', {
+      ...part,
+      secretName: secret.name,
+      secretKey: secret.key,
+      image: options.images.node,
+      resources: options.resources.jobs,
+    });
+  }
+  return secret;
 }

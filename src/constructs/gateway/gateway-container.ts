@@ -7,12 +7,12 @@ import {
   RELAY_READ_PORT,
   SENTINEL_PORT,
 } from '../../contract/ports.js';
-import type { MemberSetProps } from '../agent/engine-container.js';
+import type { MemberSetProps } from '../agent/containers.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
+import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 import { container, memberMounts, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import { bytes } from '../schema/units.js';
-import { frontConnectionLimits, relayBufferBytes } from './connection-limits.js';
+import { bytes, KIB, MIB } from '../schema/quantities.js';
 
 export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
 
@@ -87,5 +87,52 @@ function frontVariables({ external, facts, resources }: MemberSetProps) {
       EXTERNAL_FIRST_PORT: external.firstPort,
       EXTERNAL_CONNECTIONS: limits.external,
     }),
+  };
+}
+
+/**
+ * The memory that the gateway container uses without clients: Node.js itself, and the buffers of its Sentinel proxies.
+ */
+const BASE_BYTES = 64 * MIB;
+/** The least memory for the relay, the gateway's proxy in front of the server in the `durable` profile. */
+const RELAY_BYTES = 64 * MIB;
+/**
+ * The memory that the gateway uses for one subscribed client and that client's connection to Sentinel. Measured: 14
+ * KiB, and about 100 KiB with TLS.
+ */
+const CONNECTION_BYTES = { plain: 16 * KIB, tls: 128 * KIB };
+
+/** The smallest memory limit of the `gateway` container, in bytes. */
+export const MIN_GATEWAY_MEMORY = 160 * MIB;
+
+/**
+ * Returns the limit for the relay's buffered requests and replies, in bytes. It is a small part of the container's
+ * memory, because a freed buffer occupies memory until the next garbage collection.
+ */
+function relayBufferBytes(gatewayMemory: number): number {
+  return Math.floor(gatewayMemory / 16);
+}
+
+interface FrontResources {
+  /** The memory limit of the `gateway` container, in bytes. */
+  readonly gatewayMemory: number;
+  /** The memory limit of the `sentinel` container, in bytes. */
+  readonly sentinelMemory: number;
+  readonly holdsReplies: boolean;
+  readonly hasTls: boolean;
+}
+
+/**
+ * Returns the connection limits of the gateway's Sentinel proxies (fronts), for in-cluster and for external clients.
+ * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out the other Sentinels or
+ * in-cluster clients.
+ */
+function frontConnectionLimits({ gatewayMemory, sentinelMemory, holdsReplies, hasTls }: FrontResources) {
+  const spareBytes = gatewayMemory - BASE_BYTES - (holdsReplies ? Math.max(RELAY_BYTES, gatewayMemory / 4) : 0);
+  const affordable = spareBytes / CONNECTION_BYTES[hasTls ? 'tls' : 'plain'];
+  const maxClients = sentinelMaxClients(sentinelMemory);
+  return {
+    internal: Math.floor(Math.min((affordable * 2) / 3, maxClients)),
+    external: Math.floor(Math.min(holdsReplies ? affordable / 3 : affordable, maxClients / 2)),
   };
 }

@@ -1,3 +1,4 @@
+import type { Size } from 'cdk8s';
 import {
   AUTH_DIR,
   CONFIG_DIR,
@@ -11,7 +12,24 @@ import {
   USERS_DIR,
 } from '../../contract/paths.js';
 import { type ContainerSpec, type EnvVar, type Probe, RESTRICTED_CONTAINER, type VolumeMount } from './pod.js';
-import { type ContainerResources, resourcesSpec } from './resources.js';
+
+export const EPHEMERAL_STORAGE = 'ephemeral-storage';
+
+/** The requests and limits of a container, with all defaults filled in. */
+export interface ContainerResources {
+  readonly requests: { readonly cpu: string; readonly memory: Size };
+  readonly limits: { readonly cpu?: string; readonly memory: Size };
+  /** The request and limit of ephemeral storage. @default - enough for the pod's `emptyDir` volumes on disk */
+  readonly ephemeralStorage?: Size;
+}
+
+export function resourcesSpec({ requests, limits, ephemeralStorage }: ContainerResources) {
+  const storage = ephemeralStorage && { [EPHEMERAL_STORAGE]: ephemeralStorage.asString() };
+  return {
+    requests: { cpu: requests.cpu, memory: requests.memory.asString(), ...storage },
+    limits: { ...(limits.cpu !== undefined && { cpu: limits.cpu }), memory: limits.memory.asString(), ...storage },
+  };
+}
 
 /** The name of the exporter's container and port. */
 export const EXPORTER = 'exporter';

@@ -1,6 +1,5 @@
 import type { Duration } from 'cdk8s';
 import type { Component, Labels } from '../../contract/labels.js';
-import type { NodeAffinity } from './node-affinity.js';
 import type { PodSpec } from './pod.js';
 import type { NameOrResource } from './reference.js';
 
@@ -106,3 +105,69 @@ export interface PodOptions {
  * @returns The pod spec to write. It is not validated, and may use the fields of any Kubernetes version.
  */
 export type PodTemplateHook = (spec: PodSpec, component: Component) => object;
+
+/** A condition on a label or a field of a node. */
+export interface NodeSelectorRequirement {
+  /** The key of the label, or the name of the field. */
+  readonly key: string;
+  /** The comparison between the node's value and `values`. */
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist' | 'Gt' | 'Lt';
+  /** The values to compare with. `Gt` and `Lt` take one integer. @default - none, for `Exists` and `DoesNotExist` */
+  readonly values?: readonly string[];
+}
+
+/** A set of conditions. A node must meet all of them. */
+export interface NodeSelectorTerm {
+  /** Conditions on the node's labels. @default - none */
+  readonly matchExpressions?: readonly NodeSelectorRequirement[];
+  /** Conditions on the node's fields, such as `metadata.name`. @default - none */
+  readonly matchFields?: readonly NodeSelectorRequirement[];
+}
+
+/** A selection of nodes. */
+export interface NodeSelector {
+  /** The terms, of which a node must match at least one. */
+  readonly nodeSelectorTerms: readonly NodeSelectorTerm[];
+}
+
+/** A preferred (soft) node affinity term. */
+export interface PreferredSchedulingTerm {
+  /** The weight of the term, from 1 to 100. */
+  readonly weight: number;
+  /** The nodes to prefer. */
+  readonly preference: NodeSelectorTerm;
+}
+
+/**
+ * The node affinity of a pod, in the same format as in a pod spec.
+ * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#node-affinity
+ */
+export interface NodeAffinity {
+  /** The nodes that the pod may run on. @default - any node */
+  readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
+  /** The nodes that the scheduler prefers. @default - no preference */
+  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly PreferredSchedulingTerm[];
+}
+
+/** How strictly pods are spread across nodes or zones. */
+export enum Spread {
+  /** A pod stays pending if it would otherwise share a node, or make the distribution across zones uneven. */
+  REQUIRED = 'required',
+  /** Pods may share a node or a zone if there are too few nodes or zones, as in a one-node test cluster. */
+  PREFERRED = 'preferred',
+}
+
+/** Options for spreading pods across nodes and zones. */
+export interface SpreadOptions {
+  /**
+   * Whether pods of the same kind, such as servers, must run on different nodes, or whether that is only preferred.
+   * @default Spread.REQUIRED
+   */
+  readonly nodes: Spread;
+  /**
+   * Whether pods of the same kind, such as servers, must be spread evenly across zones, or whether that is only
+   * preferred.
+   * @default Spread.PREFERRED
+   */
+  readonly zones: Spread;
+}

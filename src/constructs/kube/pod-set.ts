@@ -7,9 +7,9 @@ import { KubeStatefulSet } from './k8s.js';
 import { addDisruptionBudget, addWorkload, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ClaimOptions, PersistenceOptions } from './persistence.js';
 import type { ContainerSpec, Volume } from './pod.js';
+import type { SpreadOptions } from './pod-options.js';
 import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';
 import type { NamedSecret } from './reference.js';
-import type { SpreadOptions } from './spread.js';
 import { type TlsSecret, tlsVolume } from './tls-volume.js';
 
 /** A Secret key that a pod mounts. */

@@ -1,12 +1,11 @@
 import { type Component, type Labels, labels, selector } from '../../contract/labels.js';
+import { amountOf, MIB } from '../schema/quantities.js';
+import { EPHEMERAL_STORAGE } from './container.js';
 import type { PartProps, PodTemplate } from './objects.js';
-import type { ContainerSpec, PodSpec, SidecarSpec, Volume } from './pod.js';
-import { withCpuLimit, withEphemeralStorage } from './pod-limits.js';
-import type { PodOptions } from './pod-options.js';
-import { withRuntime } from './pod-runtime.js';
+import type { ContainerSpec, PodSpec, Probe, SidecarSpec, Volume } from './pod.js';
+import { type PodOptions, Spread, type SpreadOptions } from './pod-options.js';
+import { allContainers, mapContainers, withRuntime } from './pod-runtime.js';
 import { nameOf } from './reference.js';
-import { withSidecarPorts } from './sidecar-ports.js';
-import { Spread, type SpreadOptions } from './spread.js';
 
 /** The UID and GID of the server's user in the official Redis and Valkey images. */
 export const REDIS_USER = 999;
@@ -129,3 +128,80 @@ function securityContext(user: number, choice: PodOptions['securityContext'] = {
 export function secretMode(pod: PodOptions | undefined): number {
   return pod?.securityContext === 'none' ? 0o444 : 0o440;
 }
+
+/**
+ * Moves the port declarations of native sidecars to the pod's main container. Before Kubernetes 1.33, a Service's named
+ * `targetPort` does not match a sidecar's port, so the Service would have no endpoints.
+ * @see https://github.com/kubernetes/kubernetes/issues/128850
+ */
+function withSidecarPorts(pod: PodSpec): PodSpec {
+  const [main, ...others] = pod.containers;
+  const ports = (pod.initContainers ?? []).flatMap((sidecar) => sidecar.ports ?? []);
+  if (!main || ports.length === 0) return pod;
+  return {
+    ...pod,
+    initContainers: pod.initContainers?.map(withoutPorts),
+    containers: [{ ...main, ports: [...(main.ports ?? []), ...ports] }, ...others],
+  };
+}
+
+/**
+ * Removes a sidecar's ports, and replaces the port names in its probes with numbers. A probe can only refer by name to
+ * a port of its own container.
+ */
+function withoutPorts({ ports = [], ...sidecar }: ContainerSpec): ContainerSpec {
+  const numbered = (probe?: Probe) => {
+    const port = ports.find(({ name }) => name === probe?.httpGet?.port)?.containerPort;
+    return port === undefined ? probe : { ...probe, httpGet: { ...probe?.httpGet, port } };
+  };
+  return {
+    ...sidecar,
+    startupProbe: numbered(sidecar.startupProbe),
+    livenessProbe: numbered(sidecar.livenessProbe),
+    readinessProbe: numbered(sidecar.readinessProbe),
+  };
+}
+
+/** The space for one container's logs. The kubelet's default is five files of 10 MiB. */
+const LOG_BYTES = 50 * MIB;
+
+/**
+ * Sets the CPU limit of each container that has none to `limit`, or to the container's CPU request if that is higher.
+ */
+function withCpuLimit(pod: PodSpec, limit: string | undefined): PodSpec {
+  if (limit === undefined) return pod;
+  return mapContainers(pod, (container) => {
+    const { requests, limits } = container.resources ?? {};
+    const cpu = limits?.cpu ?? ((amountOf(requests?.cpu) ?? 0) > (amountOf(limit) ?? 0) ? requests?.cpu : limit);
+    return { ...container, resources: { requests, limits: { ...limits, cpu: cpu ?? limit } } };
+  });
+}
+
+/**
+ * Adds an ephemeral storage request and limit to one container, so that the pod is not evicted for exceeding a default
+ * limit from a LimitRange or GKE Autopilot.
+ *
+ * The amount covers the disk-backed `emptyDir` volumes and the logs of all containers, because the kubelet counts the
+ * usage of the whole pod against it.
+ */
+function withEphemeralStorage(pod: PodSpec): PodSpec {
+  const onDisk = pod.volumes.filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');
+  const usesDisk = ({ volumeMounts = [] }: ContainerSpec) =>
+    volumeMounts.some((mount) => onDisk.some(({ name }) => name === mount.name));
+  const owner = pod.containers.find(usesDisk) ?? pod.initContainers?.find(usesDisk);
+  if (!owner || owner.resources?.limits?.[EPHEMERAL_STORAGE] !== undefined) return pod;
+  const volumeBytes = onDisk.reduce((sum, { emptyDir }) => sum + (amountOf(emptyDir?.sizeLimit) ?? 0), 0);
+  const mebibytes = Math.ceil((volumeBytes + LOG_BYTES * allContainers(pod).length) / MIB);
+  const storage = { [EPHEMERAL_STORAGE]: `${mebibytes}Mi` };
+  const { requests, limits } = owner.resources ?? {};
+  const resources = { requests: { ...requests, ...storage }, limits: { ...limits, ...storage } };
+  return mapContainers(pod, (container) => (container === owner ? { ...container, resources } : container));
+}
+
+/**
+ * The `podFailurePolicy` of Jobs. A pod that was evicted or preempted has not failed at its task, so it is replaced
+ * without counting towards `backoffLimit`.
+ */
+export const IGNORE_DISRUPTIONS = {
+  rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] }],
+};

@@ -1,3 +1,4 @@
+import agent from 'program:programs/agent/main.ts';
 import backup from 'program:programs/backup/main.ts';
 import bridge from 'program:programs/bridge/main.ts';
 import createSecret from 'program:programs/create-secret/main.ts';
@@ -7,8 +8,13 @@ import mover from 'program:programs/mover/main.ts';
 import verify from 'program:programs/verify/main.ts';
 import { checksums, INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
 import drain from '../access/scripts/drain.sh';
+import launch from '../agent/scripts/launch.sh';
+import switchover from '../agent/scripts/switchover.sh';
 import serveRclone from '../backup/scripts/serve-rclone.sh';
-import { AGENT_PROGRAM, AGENT_SCRIPTS } from './agent-files.js';
+
+/** The agent's bundled program and the server containers' shell scripts, with their file names in the ConfigMaps. */
+export const AGENT_PROGRAM = { file: 'agent.cjs', text: agent } as const;
+export const AGENT_SCRIPTS = { 'launch.sh': launch, 'switchover.sh': switchover } as const;
 
 /** Every program and script that a topology's pods run, by file name. */
 export const RELEASE_FILES: Readonly<Record<string, string>> = {

@@ -1,11 +1,10 @@
 import { EXPORTER_PASSWORDS, TLS_DIR } from '../../contract/paths.js';
 import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
-import { container, EXPORTER, memberMounts, VOLUMES } from '../kube/container.js';
+import { type ContainerResources, container, EXPORTER, memberMounts, VOLUMES } from '../kube/container.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import type { PodSetProps } from '../kube/pod-set.js';
-import type { ContainerResources } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
-import type { Listener } from '../network/exposure.js';
+import type { Listener } from '../network/topology-network-policy.js';
 
 /**
  * The exporter's port. Only metrics collectors may connect to it, because the exporter reveals the size of any Redis

@@ -1,8 +1,7 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import { addPrometheusObject } from '../kube/objects.js';
-import { dashboard } from './dashboard/dashboard.js';
-import { addDashboard, GRAFANA_LABEL } from './dashboard-config.js';
+import { addDashboard, dashboard, GRAFANA_LABEL } from './dashboard/dashboard.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
 

@@ -1,4 +1,4 @@
-import { Construct } from 'constructs';
+import { Construct, type IConstruct } from 'constructs';
 import { COMPONENT, type Component, clientLabels, selector } from '../../contract/labels.js';
 import { FEED_PORT } from '../../contract/ports.js';
 import { KubeNetworkPolicy, type NetworkPolicySpec } from '../kube/k8s.js';
@@ -12,8 +12,58 @@ import {
   type NetworkPort,
   type PartProps,
 } from '../kube/objects.js';
-import type { Audience, EgressTarget, Listener } from './exposure.js';
 import type { DnsServers, MetricsNetworkOptions, Network, NetworkIngressRule } from './network.js';
+
+/**
+ * A group of peers that may connect to a port.
+ * - `members`: the topology's server and Sentinel pods.
+ * - `proxies`: the topology's proxy pods.
+ * - `clients`: the applications that `network` allows, or any source if the network is open.
+ * - `sidecars`: the proxy sidecars in those applications' pods.
+ * - `metrics`: the collectors that `network.metrics` allows.
+ * - `feeders`: the mover, bridge, backup and restore pods, which copy data in or out. The group also includes the
+ *   verification Job, which asks an agent whether data is still being loaded.
+ * - `verification`: the verification Job, whose drill asks the master's agent for a switchover.
+ * - `other-site`: the other site of a standby pair.
+ */
+export type Audience =
+  | 'members'
+  | 'proxies'
+  | 'clients'
+  | 'sidecars'
+  | 'metrics'
+  | 'feeders'
+  | 'verification'
+  | 'other-site';
+
+/** A port of a pod, and the peers that may connect to it. */
+export interface Listener {
+  /** The port number, or the name of a container's port. */
+  readonly port: number | string;
+  readonly audience: readonly Audience[];
+}
+
+/**
+ * A destination that a pod may connect to, or a custom egress rule.
+ * - `members`: the server and Sentinel pods, on the ports that they open to each other.
+ * - `as-feeder`, `as-client`, `as-proxy`: the same pods, on the ports that they open to feeders, clients or proxies.
+ * - `as-verification`: the same pods, on the ports that they open to the verification Job.
+ * - `feeders`: the replication port of the mover, bridge and restore pods.
+ * - `dns`: the DNS servers.
+ * - `api`: the Kubernetes API server.
+ * - `anything`: all destinations, for pods that connect to an external Redis or a bucket at an unknown address.
+ */
+export type EgressTarget =
+  | 'members'
+  | 'feeders'
+  | 'as-feeder'
+  | 'as-client'
+  | 'as-proxy'
+  | 'as-verification'
+  | 'dns'
+  | 'api'
+  | 'anything'
+  | NetworkEgressRule;
 
 export interface TopologyNetworkPolicyProps extends PartProps {
   readonly name: string;
@@ -179,4 +229,26 @@ function collectors({ namespaces = [], from = [] }: MetricsNetworkOptions): Netw
 
 function named(namespaces: readonly string[]): LabelSelector {
   return { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: namespaces }] };
+}
+
+/** The labels and namespace that select a set of pods. Compatible with `PodSelectorConfig` of cdk8s-plus. */
+export interface PeerSelectorConfig {
+  /** The labels of the pods. The type is `any` because each version of cdk8s-plus has its own `LabelSelector` class. */
+  // biome-ignore lint/suspicious/noExplicitAny: The class has private members, so no structural type is assignable to it.
+  readonly labelSelector: any;
+  /** The namespace of the pods. Undefined if the topology has no namespace. */
+  readonly namespaces?: { readonly names: string[] };
+}
+
+/** A construct that selects pods. Compatible with `IPodSelector` of cdk8s-plus. */
+export interface PeerSelector extends IConstruct {
+  /** Returns the labels and the namespace of the pods. */
+  toPodSelectorConfig(): PeerSelectorConfig;
+}
+
+export function peerSelectorConfig(pods: LabelSelector, namespace: string | undefined): PeerSelectorConfig {
+  return {
+    labelSelector: { isEmpty: () => false, _toKube: () => pods },
+    namespaces: namespace === undefined ? undefined : { names: [namespace] },
+  };
 }

@@ -1,12 +1,12 @@
-import { Duration, Size } from 'cdk8s';
-import { describeValue, type PropClass, type ValueKind } from './value-kind.js';
+import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
+import { assertInstance, describeValue, type PropClass, type ValueKind } from './value-kind.js';
 
 // These classes are recognized by a method, because an application may have its own copy of cdk8s.
-export const SIZE: PropClass = {
+const SIZE: PropClass = {
   example: 'Size.mebibytes(256)',
   isInstance: (value) => typeof (value as Size | null)?.toKibibytes === 'function',
 };
-export const DURATION: PropClass = {
+const DURATION: PropClass = {
   example: 'Duration.seconds(5)',
   isInstance: (value) => typeof (value as Duration | null)?.toMilliseconds === 'function',
 };
@@ -118,3 +118,23 @@ export function cpu(): ValueKind<string> {
     },
   };
 }
+
+/** Converts a duration to milliseconds, without throwing on a fraction. */
+export function milliseconds(duration: Duration): number {
+  assertInstance(DURATION, duration);
+  return duration.toMilliseconds({ integral: false });
+}
+
+/** Converts a duration to seconds, without throwing on a fraction. */
+export function seconds(duration: Duration): number {
+  return milliseconds(duration) / 1000;
+}
+
+/** Converts a size to whole bytes, rounded down. */
+export function bytes(size: Size): number {
+  assertInstance(SIZE, size);
+  return Math.floor(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024);
+}
+
+export const KIB = 2 ** 10;
+export const MIB = 2 ** 20;

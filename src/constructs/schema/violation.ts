@@ -1,6 +1,5 @@
 import type { Size } from 'cdk8s';
-import { sizeText } from './quantities.js';
-import { bytes } from './units.js';
+import { bytes, sizeText } from './quantities.js';
 
 /** A validation error in the props of a topology. */
 export interface Violation {
@@ -33,7 +32,7 @@ export function isDnsSubdomain(name: string): boolean {
 }
 
 /** The dotted name of a prop, without list indices. */
-export function propName(path: Violation['path']): string {
+function propName(path: Violation['path']): string {
   return path.filter((step) => typeof step === 'string').join('.');
 }
 
@@ -62,4 +61,56 @@ export function* atLeast(path: string[], configured: Size, min: number, why: str
     path,
     message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${configured.asString()}. Increase it. ${why}`,
   };
+}
+
+export function* secretRules(
+  { name, key }: { name?: string; key: string },
+  path: Violation['path'],
+): Generator<Violation> {
+  yield* secretNameRules([...path, 'name'], name);
+  yield* secretKeyRules([...path, 'key'], key, 'password');
+}
+
+export function secretNameRules(path: Violation['path'], name: string | undefined): Generator<Violation> {
+  return objectNameRules(path, name, 'a Secret');
+}
+
+export function* secretKeyRules(path: Violation['path'], key: string, byDefault: string): Generator<Violation> {
+  if (/^[-\w.]{1,253}$/.test(key)) return;
+  const rule = `'${propName(path)}' must be a Secret key of letters, digits, hyphens, dots and underscores`;
+  yield violation(path, rule, key, `Remove it to use ${byDefault}.`);
+}
+
+/**
+ * The error that is thrown if a topology's props are invalid. It lists all violations, not only the first.
+ *
+ * @example
+ * try {
+ *   new RedisSentinel(chart, 'Cache', { servers: 2 });
+ * } catch (error) {
+ *   if (!(error instanceof TopologyValidationError)) throw error;
+ *   for (const { path, message } of error.violations) console.error(path.join('.'), message);
+ * }
+ */
+export class TopologyValidationError extends Error {
+  /** @internal */
+  constructor(
+    /** The path of the topology in the construct tree, such as `shop/Cache`. */
+    readonly constructPath: string,
+    /** The validation rules that the props violate. There is at least one. */
+    readonly violations: readonly Violation[],
+  ) {
+    super(`The topology at ${constructPath} is invalid:${violations.map(lineOf).join('')}`);
+    this.name = 'TopologyValidationError';
+  }
+}
+
+/**
+ * Formats a validation error as a list item. The item starts with the path of a nested prop, such as
+ * `writeSafety.maxLag`, unless the message already names that prop.
+ */
+function lineOf({ path, message }: Violation): string {
+  const dotted = path.join('.');
+  const isNamed = path.length < 2 || message.includes(`'${path[0]}.`) || message.startsWith(`'${path[0]}'`);
+  return `\n  - ${isNamed ? '' : `${dotted}: `}${message}`;
 }

@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import type { Engine } from '../../contract/engine/engine.js';
-import { KIB, MIB } from '../schema/units.js';
+import { bytes, KIB, MIB } from '../schema/quantities.js';
 
 /**
  * The default `maxmemory` is `memory * MAXMEMORY_SHARE - MAXMEMORY_RESERVE`. The reserve is a fixed size, because even
@@ -250,4 +250,54 @@ export function describeBudget({ backlog, clients, replicas, fork, process }: Me
     `${mebibytes(backlog)} for the replication backlog, ${mebibytes(clients)} for client buffers, ` +
     `${mebibytes(replicas + fork)} for full syncs and copy-on-write, and ${mebibytes(process)} for the process`
   );
+}
+
+/**
+ * The Redis `maxmemory` limit. It covers the data, the replication backlog and the client buffers.
+ *
+ * @example
+ * new RedisSentinel(chart, 'Cache', { memory: Size.gibibytes(2), maxmemory: Maxmemory.percent(60) });
+ */
+export class Maxmemory {
+  /** A percentage of the server container's `memory`. It must be an integer. */
+  static percent(share: number): Maxmemory {
+    return new Maxmemory(share, undefined);
+  }
+
+  /** A fixed size. It must be smaller than the server container's `memory`. */
+  static of(size: Size): Maxmemory {
+    return new Maxmemory(undefined, size);
+  }
+
+  private constructor(
+    /**
+     * The percentage. Undefined if a size is set.
+     * @internal
+     */
+    readonly share: number | undefined,
+    /**
+     * Undefined if a percentage is set.
+     * @internal
+     */
+    readonly size: Size | undefined,
+  ) {}
+
+  /**
+   * Returns the limit in bytes, for a container with `memory` bytes.
+   * @internal
+   */
+  bytesOf(memory: number): number {
+    return this.size ? bytes(this.size) : Math.floor((memory * (this.share ?? 0)) / 100);
+  }
+
+  /**
+   * Returns the limit in the format of a topology file.
+   * @internal
+   */
+  toString(): string {
+    return this.size?.asString() ?? `${this.share}%`;
+  }
+
+  // This private member keeps other objects from matching the type, whose internal members are not published.
+  declare private readonly brand: never;
 }

@@ -6,7 +6,7 @@ import {
   RELAY_READ_PORT,
   SENTINEL_PORT,
 } from '../../contract/ports.js';
-import type { Listener } from '../network/exposure.js';
+import type { Listener } from '../network/topology-network-policy.js';
 import type { Profile } from './profile.js';
 
 /**

@@ -1,7 +1,7 @@
 import type { Duration, Size } from 'cdk8s';
 import { supports } from '../../contract/engine/directives.js';
 import type { Engine } from '../../contract/engine/engine.js';
-import { bytes, MIB } from '../schema/units.js';
+import { bytes, MIB } from '../schema/quantities.js';
 import { modulePath, type RedisModule, whyManaged } from './managed-directives.js';
 import { type BudgetOptions, clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
 

@@ -1,8 +1,8 @@
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
+import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/auth.js';
 import { allowsPublish, HELLO_CHANNEL, keyRules, publishExceptControlChannels } from '../auth/control-names.js';
-import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
-import type { Drill } from '../verification/drill.js';
+import type { Drill } from '../verification/verification-options.js';
 
 /** The settings that determine the ACL users and their permissions. */
 export interface AclProps {

@@ -1,8 +1,8 @@
 import { Names } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
-import { VERIFICATION_USER } from '../auth/users.js';
-import { milliseconds } from '../schema/units.js';
+import { VERIFICATION_USER } from '../auth/auth.js';
+import { milliseconds } from '../schema/quantities.js';
 import { sentinelPortOf } from '../server/ports.js';
 import type { AclProps } from './acl.js';
 import type { TopologySettings } from './settings.js';

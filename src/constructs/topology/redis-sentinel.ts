@@ -1,35 +1,52 @@
-import { ApiObject, Chart } from 'cdk8s';
-import { Construct } from 'constructs';
+import { ApiObject, Names as Cdk8sNames, Chart, Lazy } from 'cdk8s';
+import { Construct, type IConstruct } from 'constructs';
+import {
+  formatInventory,
+  HASH_SUFFIX,
+  HASHED_INVENTORY_ANNOTATION,
+  INVENTORY_ANNOTATION,
+  type InventoryEntry,
+} from '../../contract/inventory.js';
 import type { Labels } from '../../contract/labels.js';
-import type { BindableContainer, BindableWorkload, BindOptions } from '../access/bindable.js';
-import { ClientAccess } from '../access/client-access.js';
-import type { ClientFacts } from '../access/client-facts.js';
-import { clientVariables } from '../access/client-variables.js';
+import { MAX_TOPOLOGY_NAME_LENGTH, Names } from '../../contract/names.js';
+import {
+  type BindableContainer,
+  type BindableWorkload,
+  type BindOptions,
+  ClientAccess,
+} from '../access/client-access.js';
+import { type ClientFacts, clientVariables } from '../access/client-facts.js';
 import { Sidecar } from '../access/sidecar.js';
 import { addConfigMap, metadata } from '../kube/objects.js';
+import { holdsPrograms } from '../kube/program.js';
 import type { NamedSecret } from '../kube/reference.js';
-import { type PeerSelector, type PeerSelectorConfig, peerSelectorConfig } from '../network/peer.js';
-import { podsOf } from '../network/topology-network-policy.js';
+import {
+  type PeerSelector,
+  type PeerSelectorConfig,
+  peerSelectorConfig,
+  podsOf,
+} from '../network/topology-network-policy.js';
+import { TopologyValidationError } from '../schema/violation.js';
 import type { VerificationOptions } from '../verification/verification-options.js';
 import { clientFacts } from './client-settings.js';
-import { defaultName } from './default-name.js';
-import { addInventory } from './inventory.js';
-import { movePrograms } from './move-programs.js';
-import { rejectNameCollisions } from './name-collisions.js';
 import { contextOf, type Mounts, type TopologyContext } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
 import { addMounts } from './parts/mounts.js';
 import { addCorePolicies, clientPorts } from './parts/network-policies.js';
-import { addMemberServices, addProxyService } from './parts/services.js';
 import { addVerification, VERIFICATION_ID } from './parts/verification.js';
-import { addPodAccount, addProxies, addSentinels, addServers } from './parts/workloads.js';
+import {
+  addMemberServices,
+  addPodAccount,
+  addProxies,
+  addProxyService,
+  addSentinels,
+  addServers,
+} from './parts/workloads.js';
 import { typeViolations } from './prop-types.js';
 import type { RedisSentinelProps } from './props.js';
-import type { TopologySettings } from './settings.js';
+import { Topology, type TopologySettings } from './settings.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';
-import { Topology } from './topology.js';
-import { TopologyValidationError } from './validation-error.js';
 
 /**
  * Redis or Valkey servers with Sentinel, and the Kubernetes objects that they need.
@@ -262,4 +279,96 @@ export class RedisSentinel extends Construct {
   get containers() {
     return [{ ports: clientPorts(this.context).map((number) => ({ number })) }];
   }
+}
+
+/** Derives a topology's name from its construct path, as cdk8s does for any object without a name. */
+function defaultName(topology: Construct): string {
+  // A temporary object lets the chart choose the name, so `disableResourceNameHashes` and `generateObjectName()` apply.
+  const probe = new ApiObject(topology, 'Resource', { apiVersion: 'apps/v1', kind: 'StatefulSet' });
+  const fits = probe.name.length <= MAX_TOPOLOGY_NAME_LENGTH;
+  const name = fits ? probe.name : Cdk8sNames.toDnsLabel(probe, { maxLen: MAX_TOPOLOGY_NAME_LENGTH });
+  topology.node.tryRemoveChild(probe.node.id);
+  // cdk8s allows dots, underscores and a leading digit, but the name of a Service does not.
+  return name.replaceAll(/[._]/g, '-').replace(/^[^a-z]+|-+$/g, '');
+}
+
+/** A topology in a construct tree. */
+export interface PlacedTopology extends IConstruct {
+  readonly settings: TopologySettings;
+}
+
+/** The topologies of each app, keyed by the root construct. */
+const PLACED = new WeakMap<IConstruct, PlacedTopology[]>();
+
+/**
+ * Adds a validation that fails if two topologies of an app create the same StatefulSet in the same namespace. The
+ * topology that is applied later would silently take over the other topology's servers and volumes.
+ */
+function rejectNameCollisions(topology: PlacedTopology): void {
+  const { root } = topology.node;
+  const all = PLACED.get(root) ?? [];
+  PLACED.set(root, [...all, topology]);
+  topology.node.addValidation({
+    // Only earlier topologies are compared, so that each collision is reported once.
+    validate: () => all.flatMap((other) => collision(other, topology)),
+  });
+}
+
+function collision(one: PlacedTopology, other: PlacedTopology): string[] {
+  const { namespace } = one.settings;
+  const shared = statefulSets(one).find((name) => statefulSets(other).includes(name));
+  if (shared === undefined || namespace !== other.settings.namespace) return [];
+  const place = namespace === undefined ? 'the same namespace' : `namespace '${namespace}'`;
+  return [
+    `The topologies at ${one.node.path} and ${other.node.path} both create the StatefulSet '${shared}' in ${place}. Change the 'name' or the namespace of one of them. Otherwise, the topology that is applied last takes over the servers of the other.`,
+  ];
+}
+
+function statefulSets({ settings: { name, hasSeparateSentinels } }: PlacedTopology): string[] {
+  const { servers, sentinels } = new Names(name);
+  return hasSeparateSentinels ? [servers, sentinels] : [servers];
+}
+
+/**
+ * Lists every object below `scope` in the annotations of `holder`. The lists are made at synth time, so they include
+ * objects that are added later.
+ *
+ * Jobs and immutable ConfigMaps have a list of their own, because `cdkrs status` must not require them. A finished Job
+ * may be deleted, and a ConfigMap is needed only if a pod template mounts it.
+ * @param moved the ConfigMaps that have been moved to another chart
+ */
+function addInventory(scope: Construct, holder: ApiObject, moved: readonly ApiObject[]): void {
+  const isHashed = ({ kind, name }: ApiObject) => kind === 'Job' || (kind === 'ConfigMap' && HASH_SUFFIX.test(name));
+  const entries = (hashed: boolean) =>
+    [...scope.node.findAll().filter((child) => ApiObject.isApiObject(child)), ...moved]
+      .filter((object) => object.metadata.namespace === holder.metadata.namespace && isHashed(object) === hashed)
+      .map(({ kind, apiGroup, name }) => ({ kind, group: apiGroup === 'core' ? undefined : apiGroup, name }));
+  // The order must depend neither on the chart that has a ConfigMap, nor on the hashes, which differ in a Helm template.
+  const keyOf = ({ kind, name }: InventoryEntry) => `${kind}/${name.replace(HASH_SUFFIX, '')}`;
+  const sorted = () =>
+    entries(true).sort((one, other) => Number(keyOf(one) > keyOf(other)) - Number(keyOf(one) < keyOf(other)));
+  holder.metadata.addAnnotation(INVENTORY_ANNOTATION, Lazy.any({ produce: () => formatInventory(entries(false)) }));
+  holder.metadata.addAnnotation(HASHED_INVENTORY_ANNOTATION, Lazy.any({ produce: () => formatInventory(sorted()) }));
+}
+
+/**
+ * Moves the ConfigMaps that hold the bundled programs from the topology to another chart, and returns them.
+ * @throws Error if that chart would put them into another namespace
+ */
+function movePrograms(topology: Construct, namespace: string | undefined, chart: Chart): ApiObject[] {
+  if (namespace === undefined && chart.namespace !== undefined) {
+    throw new Error(
+      `The chart ${chart.node.path} has the namespace '${chart.namespace}', but the topology at ${topology.node.path} has none. ` +
+        'Give both the same namespace, because a pod can only mount ConfigMaps of its own namespace.',
+    );
+  }
+  const moved: ApiObject[] = [];
+  for (const object of topology.node.findAll()) {
+    if (!ApiObject.isApiObject(object) || object.kind !== 'ConfigMap') continue;
+    const manifest = object.toJson();
+    if (!holdsPrograms(manifest)) continue;
+    moved.push(new ApiObject(chart, object.node.addr, manifest));
+    object.node.scope?.node.tryRemoveChild(object.node.id);
+  }
+  return moved;
 }

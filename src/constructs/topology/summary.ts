@@ -2,7 +2,7 @@ import type { Duration } from 'cdk8s';
 import { Names } from '../../contract/names.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { nameOf } from '../kube/reference.js';
-import { milliseconds } from '../schema/units.js';
+import { milliseconds } from '../schema/quantities.js';
 import { clientFacts } from './client-settings.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';

@@ -1,7 +1,6 @@
 import { optionsOf } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
-import { knownDirectives } from '../server/known-directives.js';
-import { canonicalDirective, whyManaged } from '../server/managed-directives.js';
+import { canonicalDirective, knownDirectives, whyManaged } from '../server/managed-directives.js';
 import { expressionOf } from './props/backup.js';
 import { resolveNetwork } from './props/network.js';
 import type { RedisSentinelProps } from './props.js';

@@ -12,22 +12,19 @@ import {
   DRILL_ALLOWANCE_MS,
 } from '../../contract/verification-limits.js';
 import type { ProxyRole } from '../access/proxy-config.js';
-import { VERIFICATION_USER } from '../auth/users.js';
-import { container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
+import { VERIFICATION_USER } from '../auth/auth.js';
+import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { NODE_IMAGE } from '../kube/images.js';
-import { IGNORE_DISRUPTIONS } from '../kube/job.js';
 import { KubeJob } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
-import { NODE_USER, podTemplate } from '../kube/pod-template.js';
+import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import type { ContainerResources } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret } from '../kube/tls-volume.js';
 import { clientTlsVolume, mountsOf } from '../mover/topology-side.js';
-import type { Drill } from './drill.js';
-import { type VerificationOptions, verificationViolations } from './verification-options.js';
+import { type Drill, type VerificationOptions, verificationViolations } from './verification-options.js';
 
 const PROGRAM_FILE = 'verify.cjs';
 

@@ -1,8 +1,60 @@
-import type { Duration } from 'cdk8s';
+import { Duration } from 'cdk8s';
 import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
-import { seconds } from '../schema/units.js';
+import { seconds } from '../schema/quantities.js';
 import type { Violation } from '../schema/violation.js';
-import type { Drill } from './drill.js';
+
+/** Options for a failover drill. */
+export interface DrillOptions {
+  /**
+   * The drill's timeout: the topology must be healthy again within this time after the drill's first write. It must be
+   * whole seconds, from 10 s to 10 min.
+   * @default - `1m` for `switchover`, and `5m` for `observe`
+   */
+  readonly limit?: Duration;
+  /**
+   * The number of concurrent writers, from 1 to 8. Each writes at most 50 times per second.
+   * @default 4
+   */
+  readonly writers?: number;
+}
+
+/**
+ * A failover test under load, which the verification Job runs after its health checks have passed.
+ *
+ * The Job writes to its own keys during the failover, and then reports the outage and any lost writes. A drill changes
+ * the master of a running topology, so all clients reconnect once.
+ *
+ * @example
+ * new RedisSentinel(chart, 'Cache', { verification: { drill: Drill.switchover() } });
+ */
+export class Drill {
+  /** Starts a switchover. The drill fails if any acknowledged write is lost. */
+  static switchover(props: DrillOptions = {}): Drill {
+    return new Drill('switchover', props);
+  }
+
+  /** Waits for a failover that you cause. A lost write fails the drill only if a replica had confirmed it. */
+  static observe(props: DrillOptions = {}): Drill {
+    return new Drill('observe', props);
+  }
+
+  /** @internal */
+  readonly limit: Duration;
+  /** @internal */
+  readonly writers: number;
+
+  private constructor(
+    /** @internal */
+    readonly mode: 'switchover' | 'observe',
+    props: DrillOptions,
+  ) {
+    this.limit = props.limit ?? Duration.seconds(DRILL_LIMIT_SECONDS[mode]);
+    this.writers = props.writers ?? DRILL_WRITERS.default;
+  }
+
+  // This private member keeps other objects from matching the type, whose internal members are not published.
+  declare private readonly brand: never;
+}
 
 /** Options for the verification Job. */
 export interface VerificationOptions {

@@ -1,4 +1,4 @@
-import { milliseconds } from '../../constructs/schema/units.js';
+import { milliseconds } from '../../constructs/schema/quantities.js';
 import { policyOf } from '../../constructs/topology/members.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { Policy } from '../../contract/policy.js';

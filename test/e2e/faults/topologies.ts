@@ -1,6 +1,6 @@
 import { App, Chart, Size } from 'cdk8s';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
-import { Spread } from '../../../src/constructs/kube/spread.js';
+import { Spread } from '../../../src/constructs/kube/pod-options.js';
 import { Network } from '../../../src/constructs/network/network.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Maxmemory } from '../../../src/constructs/server/maxmemory.js';
+import { Maxmemory } from '../../../src/constructs/server/memory-budget.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';

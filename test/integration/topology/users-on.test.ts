@@ -1,7 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Auth } from '../../../src/constructs/auth/auth.js';
-import type { DefaultUser } from '../../../src/constructs/auth/users.js';
+import { Auth, type DefaultUser } from '../../../src/constructs/auth/auth.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { acknowledged } from './support/master-terms.js';
 import { roll } from './support/passwords.js';

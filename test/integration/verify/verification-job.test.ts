@@ -1,7 +1,7 @@
 import { Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Drill } from '../../../src/constructs/verification/drill.js';
 import { VerificationJob, type VerificationJobProps } from '../../../src/constructs/verification/verification-job.js';
+import { Drill } from '../../../src/constructs/verification/verification-options.js';
 import { readSettings } from '../../../src/programs/verify/job-settings.js';
 
 const PROPS: VerificationJobProps = {

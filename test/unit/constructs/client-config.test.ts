@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clientVariables } from '../../../src/constructs/access/client-variables.js';
+import { clientVariables } from '../../../src/constructs/access/client-facts.js';
 import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import { Auth, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { synth } from './synth.js';

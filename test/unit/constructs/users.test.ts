@@ -1,7 +1,7 @@
 import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it } from 'vitest';
-import { clientVariables } from '../../../src/constructs/access/client-variables.js';
+import { clientVariables } from '../../../src/constructs/access/client-facts.js';
 import { Auth, Drill, Engine, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 

@@ -1,13 +1,31 @@
+import type { Construct } from 'constructs';
+import type { Labels } from '../../../contract/labels.js';
 import { contentHash } from '../../kube/hash.js';
+import { addConfigMap, type Metadata } from '../../kube/objects.js';
 import { type MonitoredTopology, selectorOf } from '../monitored-topology.js';
-import { backupRows } from './backup-rows.js';
-import { moverRows } from './mover-rows.js';
-import { overviewRow } from './overview-row.js';
 import { DATASOURCE, type DashboardRow, type Panel } from './panel.js';
-import { serverRows } from './server-rows.js';
-import { siteRows } from './site-rows.js';
-import { topologyRows } from './topology-rows.js';
-import { workloadRows } from './workload-rows.js';
+import { backupRows, moverRows, siteRows, topologyRows } from './topology-rows.js';
+import { overviewRow, serverRows, workloadRows } from './workload-rows.js';
+
+/** Options for the ConfigMap with the Grafana dashboard. */
+export interface DashboardOptions {
+  /**
+   * Labels for the dashboard's ConfigMap. They are merged with the default label `grafana_dashboard`, and can override
+   * its value.
+   * @default { grafana_dashboard: '1' }
+   */
+  readonly labels?: Labels;
+  /** Annotations for the dashboard's ConfigMap, such as `grafana_folder: Redis`. @default - none */
+  readonly annotations?: Labels;
+}
+
+/** The label by which Grafana's sidecar discovers dashboards. */
+export const GRAFANA_LABEL = { grafana_dashboard: '1' };
+
+/** Adds the ConfigMap with a dashboard, as the file `<name>.json`. */
+export function addDashboard(scope: Construct, meta: Metadata, name: string, model: object): void {
+  addConfigMap(scope, 'Dashboard', meta, { data: { [`${name}.json`]: `${JSON.stringify(model, undefined, 1)}\n` } });
+}
 
 /** The dashboard schema version for Grafana 9 and newer. */
 const SCHEMA = 36;

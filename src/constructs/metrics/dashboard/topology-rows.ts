@@ -1,4 +1,5 @@
-import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { Names } from '../../../contract/names.js';
+import { CronJobSeries, type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { by, type DashboardRow, graph, stat, states, type ThresholdSteps, table } from './panel.js';
 
 /** Returns the rows that use the agents' metrics. */
@@ -172,4 +173,94 @@ function agents(monitored: MonitoredTopology): DashboardRow {
         : []),
     ],
   };
+}
+
+/** Returns the row with the age of the last backup and restore test. */
+export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
+  const { topology, backup } = monitored;
+  if (!backup) return [];
+  const names = new Names(topology);
+  const age = (title: string, cronJob: string, overdueAfter: number) =>
+    stat({
+      title,
+      description:
+        'The time since the CronJob last succeeded, or since it was created if it never has. Needs kube-state-metrics.',
+      width: 6,
+      unit: 's',
+      steps: monitored.isShared
+        ? undefined
+        : [
+            [null, 'green'],
+            [overdueAfter, 'red'],
+          ],
+      queries: [{ expr: new CronJobSeries(monitored, cronJob).sinceSuccess }],
+    });
+  const tested =
+    backup.testOverdueAfter === undefined
+      ? []
+      : [age('Since the last successful restore test', names.restoreTest, backup.testOverdueAfter)];
+  return [
+    {
+      title: 'Backups',
+      panels: [age('Since the last successful backup', names.backup, backup.overdueAfter), ...tested],
+    },
+  ];
+}
+
+/** Returns the row with the progress of a migration, or an empty list if the topology has no migration. */
+export function moverRows(monitored: MonitoredTopology): DashboardRow[] {
+  if (!monitored.hasMover) return [];
+  const mover = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_mover_${name}`);
+  const over = (name: string) => ({ width: 6, queries: [{ expr: mover(name), legend: '{{pod}}' }] });
+  const phase = stat({
+    title: 'Phase',
+    description:
+      'Applications use the source until the phase is `moved`. If the phase is `waiting`, `cdkrs status` shows why.',
+    width: 6,
+    showsName: true,
+    none: 'no mover',
+    queries: [{ expr: `topk(1, ${mover('phase')} @ end())`, legend: '{{phase}}' }],
+  });
+  const panels = [
+    phase,
+    graph({ title: 'Keys copied', ...over('copied_keys') }),
+    graph({ title: 'Bytes behind', unit: 'bytes', ...over('behind_bytes') }),
+    graph({
+      title: 'Keys behind',
+      description: 'The number of keys that have changed and still have to be copied.',
+      ...over('behind_keys'),
+    }),
+  ];
+  return [{ title: 'Migration', panels }];
+}
+
+/** Returns the row for disaster recovery, or an empty list if the topology is not part of an active-standby pair. */
+export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
+  if (!monitored.isSite) return [];
+  const site = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_site_${name}`);
+  const over = (name: string, legend: string) => ({ width: 6, queries: [{ expr: `max(${site(name)})`, legend }] });
+  const panels = [
+    stat({
+      title: 'Site state',
+      description:
+        'Normally `active` on the active site and `following` on the standby. For other states, run `cdkrs status`.',
+      width: 6,
+      showsName: true,
+      none: 'no bridge',
+      queries: [{ expr: `topk(1, ${site('state')})`, legend: '{{state}}' }],
+    }),
+    graph({
+      title: 'Standby lag',
+      description: 'A forced promotion loses at most this many seconds of writes.',
+      unit: 's',
+      ...over('lag_seconds', 'lag'),
+    }),
+    graph({ title: 'Other site reachable', ...over('peer_reachable', 'reachable') }),
+    graph({
+      title: 'Term',
+      description: 'The term is a counter that rises each time a site is promoted.',
+      ...over('term', 'term'),
+    }),
+  ];
+  return [{ title: 'Disaster recovery', panels }];
 }

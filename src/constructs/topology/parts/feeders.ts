@@ -1,12 +1,16 @@
 // The pods that copy data into or out of the topology: the mover, the bridge to a standby site, backups and restores.
 import { ARCHIVE_PORT, FEED_PORT } from '../../../contract/ports.js';
+import { bucketEgress } from '../../backup/backup-pod.js';
 import { Backups } from '../../backup/backups.js';
-import { bucketEgress } from '../../backup/rclone.js';
-import { BRIDGE_LISTENERS, BridgeDeployment } from '../../mover/bridge.js';
-import type { FeederProps } from '../../mover/feeder-deployment.js';
-import { MOVER_LISTENERS, MoverDeployment } from '../../mover/mover.js';
-import type { Listener } from '../../network/exposure.js';
-import { bytes } from '../../schema/units.js';
+import {
+  BRIDGE_LISTENERS,
+  BridgeDeployment,
+  type FeederProps,
+  MOVER_LISTENERS,
+  MoverDeployment,
+} from '../../mover/feeder-deployment.js';
+import type { Listener } from '../../network/topology-network-policy.js';
+import { bytes } from '../../schema/quantities.js';
 import { dataMemory } from '../../server/memory-budget.js';
 import type { TopologySettings } from '../settings.js';
 import { connectionProps, type Mounts, serverHosts, type TopologyContext } from './context.js';

@@ -1,19 +1,22 @@
 import { metadata } from '../../kube/objects.js';
-import { addAlertRules } from '../../metrics/alert-rules.js';
-import { dashboard } from '../../metrics/dashboard/dashboard.js';
-import { addDashboard, GRAFANA_LABEL } from '../../metrics/dashboard-config.js';
-import { Monitors } from '../../metrics/monitors.js';
+import { Schedule } from '../../kube/schedule.js';
+import { addDashboard, dashboard, GRAFANA_LABEL } from '../../metrics/dashboard/dashboard.js';
+import type { MonitoredTopology } from '../../metrics/monitored-topology.js';
 import {
   ARCHIVE_TARGET,
   BRIDGE_TARGET,
   MOVER_TARGET,
+  Monitors,
   memberTargets,
   PROXY_TARGET,
   type ScrapeTarget,
-} from '../../metrics/scrape-targets.js';
+} from '../../metrics/monitors.js';
+import { addAlertRules } from '../../metrics/rules/alerts.js';
+import { bytes, seconds } from '../../schema/quantities.js';
+import { memoryBudget } from '../../server/memory-budget.js';
 import { sentinelPortOf } from '../../server/ports.js';
 import { hasGateway } from '../members.js';
-import { monitoredTopologyOf } from '../monitored-topology.js';
+import type { TopologySettings } from '../settings.js';
 import type { TopologyContext } from './context.js';
 
 export function addMonitoring(context: TopologyContext): void {
@@ -43,4 +46,45 @@ function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[
     ...(standbyOf ? [BRIDGE_TARGET] : []),
     ...(settings.backup?.continuous ? [ARCHIVE_TARGET] : []),
   ];
+}
+
+/** The scrape interval in seconds that the alerts assume if none is set. It is Prometheus' default. */
+const DEFAULT_INTERVAL = 60;
+
+function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
+  const { name, namespace, servers, sentinels, hasSeparateSentinels, metrics, storage, fsync, save, access } = settings;
+  return {
+    topology: name,
+    namespace,
+    servers,
+    sentinels,
+    pods: servers + (hasSeparateSentinels ? sentinels : 0),
+    downAfter: seconds(settings.downAfter),
+    fence: settings.profile.values.fence,
+    hasVolumes: storage !== undefined,
+    appendOnly: storage !== undefined && fsync !== 'none',
+    snapshots: storage !== undefined && save.length > 0,
+    keepsKeys: !settings.maxmemoryPolicy.startsWith('allkeys'),
+    hasUsers: settings.auth.users !== undefined,
+    backlog: memoryBudget(bytes(settings.memory), settings).backlog,
+    exporter: metrics.exporter !== undefined,
+    tls: settings.tls !== undefined,
+    masterProxies: access.master !== undefined,
+    hasMover: (settings.migrateFrom ?? settings.migrateTo) !== undefined,
+    hasGateway: hasGateway(settings),
+    hasRelay: settings.profile.values.holdsReplies,
+    isSite: settings.standbyOf !== undefined,
+    backup: settings.backup && {
+      overdueAfter: overdueAfter(settings.backup.schedule),
+      testOverdueAfter:
+        settings.backup.restoreTest === undefined ? undefined : overdueAfter(settings.backup.restoreTest),
+    },
+    hasArchive: Boolean(settings.backup?.continuous),
+    interval: metrics.monitor?.interval ? seconds(metrics.monitor.interval) : DEFAULT_INTERVAL,
+  };
+}
+
+/** Returns the number of seconds after which a run of this schedule is overdue. */
+function overdueAfter(schedule: string): number {
+  return Schedule.parse(schedule)?.overdueAfter ?? Number.POSITIVE_INFINITY;
 }

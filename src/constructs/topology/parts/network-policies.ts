@@ -1,11 +1,10 @@
 import type { Construct } from 'constructs';
 import type { Component } from '../../../contract/labels.js';
-import { EXTERNAL_LISTENERS } from '../../access/external-services.js';
 import { proxyEgress, proxyListeners } from '../../access/proxies.js';
-import { AGENT_LISTENERS } from '../../agent/agent-container.js';
+import { EXTERNAL_LISTENERS } from '../../access/services.js';
+import { AGENT_LISTENERS } from '../../agent/containers.js';
 import { EXPORTER_LISTENERS } from '../../metrics/exporter-container.js';
-import type { EgressTarget, Listener } from '../../network/exposure.js';
-import { TopologyNetworkPolicy } from '../../network/topology-network-policy.js';
+import { type EgressTarget, type Listener, TopologyNetworkPolicy } from '../../network/topology-network-policy.js';
 import { engineListeners } from '../../server/ports.js';
 import { hasBackupUser } from '../members.js';
 import type { TopologySettings } from '../settings.js';

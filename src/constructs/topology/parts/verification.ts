@@ -1,11 +1,10 @@
 import type { Construct } from 'constructs';
 import { proxyEgress } from '../../access/proxies.js';
-import type { Violation } from '../../schema/violation.js';
+import { TopologyValidationError, type Violation } from '../../schema/violation.js';
 import { VerificationJob } from '../../verification/verification-job.js';
 import type { VerificationOptions } from '../../verification/verification-options.js';
 import { mayReceive } from '../members.js';
 import { verificationRules } from '../props/verification.js';
-import { TopologyValidationError } from '../validation-error.js';
 import { connectionProps, type Mounts, sentinelAddresses, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 

@@ -8,15 +8,12 @@ import {
 } from '../../auth/auth.js';
 import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { seconds } from '../../schema/units.js';
-import { required } from '../../schema/value-kind.js';
-import { choice, count, flag, text } from '../../schema/values.js';
-import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
+import { duration, seconds } from '../../schema/quantities.js';
+import { choice, count, flag, required, text } from '../../schema/value-kind.js';
+import { objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 import { imageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
-import { secretRules } from './secret.js';
 import { userKeys, userRules } from './users.js';
 
 /** The props for authentication. */

@@ -2,7 +2,7 @@ import { Engine, type EngineKind, type EngineOptions, OLDEST_VERSION } from '../
 import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
 import { EXPORTER_IMAGE, fromRegistry, HAPROXY_IMAGE, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { text } from '../../schema/values.js';
+import { text } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 
 /** Replacements for the default images, each with a tag or a digest. */

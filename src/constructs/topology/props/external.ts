@@ -7,10 +7,8 @@ import {
   type PasswordReference,
 } from '../../mover/external-redis.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
-import { required } from '../../schema/value-kind.js';
-import { flag, listOf, text } from '../../schema/values.js';
-import { type Violation, violation } from '../../schema/violation.js';
-import { secretRules } from './secret.js';
+import { flag, listOf, required, text } from '../../schema/value-kind.js';
+import { secretRules, type Violation, violation } from '../../schema/violation.js';
 
 /** The props that migrate data into or out of a topology. */
 export interface ExternalProps {

@@ -1,9 +1,8 @@
 import { Duration } from 'cdk8s';
 import type { FailoverOptions, FailoverSettings, PollPeriods } from '../../agent/failover-options.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { milliseconds } from '../../schema/units.js';
-import { count, flag } from '../../schema/values.js';
+import { duration, milliseconds } from '../../schema/quantities.js';
+import { count, flag } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 import type { MemberSettings } from './members.js';
 import type { ProfileSettings } from './profile.js';

@@ -3,13 +3,6 @@
 
 import { isIP } from 'node:net';
 import type {
-  NodeAffinity,
-  NodeSelector,
-  NodeSelectorRequirement,
-  NodeSelectorTerm,
-  PreferredSchedulingTerm,
-} from '../../kube/node-affinity.js';
-import type {
   IpBlock,
   LabelSelector,
   LabelSelectorRequirement,
@@ -17,11 +10,26 @@ import type {
   NetworkPeer,
   NetworkPort,
 } from '../../kube/objects.js';
+import type {
+  NodeAffinity,
+  NodeSelector,
+  NodeSelectorRequirement,
+  NodeSelectorTerm,
+  PreferredSchedulingTerm,
+} from '../../kube/pod-options.js';
 import type { NetworkIngressRule } from '../../network/network.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { ReadContext } from '../../schema/read-context.js';
-import { describeValue, required, type ValueKind } from '../../schema/value-kind.js';
-import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
+import {
+  choice,
+  count,
+  describeValue,
+  listOf,
+  required,
+  text,
+  textsByName,
+  type ValueKind,
+} from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 
 const MAX_PORT = 65535;

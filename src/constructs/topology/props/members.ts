@@ -1,7 +1,6 @@
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
-import { required } from '../../schema/value-kind.js';
-import { count, flag, text } from '../../schema/values.js';
+import { count, flag, required, text } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 import { Sentinels, type SeparateSentinelsOptions } from '../sentinels.js';
 import type { ProfileSettings } from './profile.js';

@@ -1,10 +1,9 @@
-import type { AlertRuleOptions } from '../../metrics/alert-rules.js';
-import type { DashboardOptions } from '../../metrics/dashboard-config.js';
+import type { DashboardOptions } from '../../metrics/dashboard/dashboard.js';
 import type { MonitorOptions, ResolvedMonitor } from '../../metrics/monitors.js';
+import type { AlertRuleOptions } from '../../metrics/rules/alerts.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { seconds } from '../../schema/units.js';
-import { choice, flag, text, textsByName } from '../../schema/values.js';
+import { duration, seconds } from '../../schema/quantities.js';
+import { choice, flag, text, textsByName } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import { annotationRules, labelRules, type NamingSettings } from './naming.js';
 

@@ -5,8 +5,7 @@ import {
   Network,
 } from '../../network/network.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { mapped, type ValueKind } from '../../schema/value-kind.js';
-import { choice, listOf, text } from '../../schema/values.js';
+import { choice, listOf, mapped, text, type ValueKind } from '../../schema/value-kind.js';
 import { isDnsLabel, type Violation, violation } from '../../schema/violation.js';
 import { extraEgressRule, extraIngressRule, kubernetesRules, networkPeer } from './kubernetes.js';
 

@@ -9,10 +9,8 @@ import {
 } from '../../kube/persistence.js';
 import type { Storage } from '../../kube/pod-set.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { size } from '../../schema/quantities.js';
-import { bytes, MIB } from '../../schema/units.js';
-import { mapped } from '../../schema/value-kind.js';
-import { choice, listOf, text, textsByName } from '../../schema/values.js';
+import { bytes, MIB, size } from '../../schema/quantities.js';
+import { choice, listOf, mapped, text, textsByName } from '../../schema/value-kind.js';
 import { atLeast, isDnsSubdomain, type Violation, violation } from '../../schema/violation.js';
 import type { Recovery } from '../../server/profile.js';
 import type { MemberProps } from './members.js';

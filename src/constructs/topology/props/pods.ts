@@ -1,11 +1,17 @@
-import type { AffinityOptions, PodOptions, PodTemplateHook, PodUser, Toleration } from '../../kube/pod-options.js';
+import {
+  type AffinityOptions,
+  type PodOptions,
+  type PodTemplateHook,
+  type PodUser,
+  Spread,
+  type SpreadOptions,
+  type Toleration,
+} from '../../kube/pod-options.js';
 import { GRACE_SECONDS } from '../../kube/pod-set.js';
 import { nameOf } from '../../kube/reference.js';
-import { Spread, type SpreadOptions } from '../../kube/spread.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { seconds } from '../../schema/units.js';
-import { choice, count, listOf, named, text, textsByName } from '../../schema/values.js';
+import { duration, seconds } from '../../schema/quantities.js';
+import { choice, count, listOf, named, text, textsByName } from '../../schema/value-kind.js';
 import { isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
 import { kubernetesRules, nodeAffinity } from './kubernetes.js';
 import { annotationRules, labelRules } from './naming.js';

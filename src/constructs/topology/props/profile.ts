@@ -1,5 +1,5 @@
 import type { EntriesOf } from '../../schema/mappings.js';
-import { named } from '../../schema/values.js';
+import { named } from '../../schema/value-kind.js';
 import { Profile } from '../../server/profile.js';
 
 /** The prop that selects a profile. */

@@ -1,9 +1,7 @@
 import { supportedSince, supports } from '../../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
-import { size, sizeText } from '../../schema/quantities.js';
-import { bytes } from '../../schema/units.js';
-import { describeValue, isMapping, type ValueKind } from '../../schema/value-kind.js';
-import { choice, count, listOf } from '../../schema/values.js';
+import { bytes, size, sizeText } from '../../schema/quantities.js';
+import { choice, count, describeValue, isMapping, listOf, type ValueKind } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import {
   MODULES,
@@ -13,10 +11,10 @@ import {
   repeatsFixedValue,
   whyManaged,
 } from '../../server/managed-directives.js';
-import { Maxmemory } from '../../server/maxmemory.js';
 import {
   type BudgetOptions,
   describeBudget,
+  Maxmemory,
   MIN_MEMORY,
   maxmemoryBounds,
   memoryBudget,
@@ -28,12 +26,17 @@ import {
   type MaxmemoryPolicy,
   type RedisDirectives,
 } from '../../server/redis-config.js';
-import { type BacklogProps, backlogBytes, backlogKeys, backlogRules } from './backlog.js';
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
-import { millicores } from './resource-defaults.js';
-import type { ResourceSettings } from './resources.js';
+import {
+  type BacklogProps,
+  backlogBytes,
+  backlogKeys,
+  backlogRules,
+  millicores,
+  type ResourceSettings,
+} from './resources.js';
 
 /** The props for the Redis configuration. */
 export interface RedisProps extends BacklogProps {

@@ -1,13 +1,17 @@
 import { proxyMaxClients } from '../../access/proxies.js';
 import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../agent/sentinel-memory.js';
-import { MIN_GATEWAY_MEMORY } from '../../gateway/connection-limits.js';
-import type { ContainerResources } from '../../kube/resources.js';
-import { sizeText } from '../../schema/quantities.js';
-import { bytes, MIB } from '../../schema/units.js';
+import { MIN_GATEWAY_MEMORY } from '../../gateway/gateway-container.js';
+import type { ContainerResources } from '../../kube/container.js';
+import { bytes, MIB, sizeText } from '../../schema/quantities.js';
 import { atLeast, type Violation } from '../../schema/violation.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
-import { millicores } from './resource-defaults.js';
-import type { ContainerResourceOptions, ResourceOptions, ResourceProps, ResourceSettings } from './resources.js';
+import {
+  type ContainerResourceOptions,
+  millicores,
+  type ResourceOptions,
+  type ResourceProps,
+  type ResourceSettings,
+} from './resources.js';
 
 /**
  * The smallest memory limit of a Node.js container, in bytes. It covers 45 MiB for Node.js itself, plus twice the heap

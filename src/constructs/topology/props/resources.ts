@@ -1,8 +1,10 @@
-import type { Size } from 'cdk8s';
-import type { ContainerResources } from '../../kube/resources.js';
+import { Size } from 'cdk8s';
+import type { ContainerResources } from '../../kube/container.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { cpu, size } from '../../schema/quantities.js';
-import { type DataSizeProps, dataSizeKeys } from './data-size.js';
+import { bytes, cpu, MIB, size, sizeText } from '../../schema/quantities.js';
+import { type Violation, violation } from '../../schema/violation.js';
+import { type BudgetOptions, largestBacklog, memoryBudget, memoryForData } from '../../server/memory-budget.js';
+import type { TlsProps } from './tls.js';
 
 /** An amount of CPU from cdk8s-plus, such as `Cpu.millis(500)`. */
 export interface CpuAmount {
@@ -145,7 +147,7 @@ const container = mapping<ContainerResourceOptions>(
 
 export const resourceKeys: EntriesOf<ResourceProps> = {
   memory: size('1Gi'),
-  ...dataSizeKeys,
+  dataSize: size('2Gi'),
   resources: mapping<ResourceOptions>(
     {
       redis: mapping(requestsAndLimits, 'redis: { cpu: 1 }'),
@@ -162,3 +164,164 @@ export const resourceKeys: EntriesOf<ResourceProps> = {
   ),
   defaultCpuLimit: cpu(),
 };
+
+const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
+
+/**
+ * A Sentinel's default resources. The memory request is enough for 2,000 clients, and the limit for 4,000
+ * (sentinel-memory.ts).
+ */
+const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
+
+/**
+ * An agent's default resources. The memory request covers the peak that `node bench/run.mjs bench/memory` measures. The limit is
+ * higher, because cached pages of the Node.js executable also count towards it.
+ */
+const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
+
+/**
+ * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through
+ * the agent, so it requests more CPU. With less, the agent can stall on a busy node, which pauses the master's writes.
+ */
+const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
+
+/** The gateway's default resources. gateway/gateway-container.ts derives its connection limits from the memory. */
+const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256) };
+
+/** The exporter's default resources. It uses 15 to 25 MiB, and needs CPU only during a scrape. */
+const EXPORTER_DEFAULTS = { cpu: '10m', memory: Size.mebibytes(64) };
+
+/**
+ * The default resources for backups, migrations and the bridge between sites. The memory is enough for Node.js with a
+ * heap of 256 MiB, and for the buffers of a replication stream.
+ */
+const DATA_COPY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(512) };
+
+export function resolveResources(props: ResourceProps & BacklogProps & TlsProps): ResourceSettings {
+  const { memory, resources = {}, tls } = props;
+  const defaultMemory = memoryOfDataSize(props) ?? Size.gibibytes(1);
+  const redis = resolveContainer({ ...resources.redis, memory }, { cpu: '100m', memory: defaultMemory });
+  return {
+    memory: redis.limits.memory,
+    defaultCpuLimit: cpuText(props.defaultCpuLimit),
+    resources: {
+      redis,
+      sentinel: resolveContainer(resources.sentinel, SENTINEL_DEFAULTS),
+      agent: resolveContainer(resources.agent, tls?.transition ? PROXYING_AGENT_DEFAULTS : AGENT_DEFAULTS),
+      gateway: resolveContainer(resources.gateway, GATEWAY_DEFAULTS),
+      exporter: resolveContainer(resources.exporter, EXPORTER_DEFAULTS),
+      proxy: resolveContainer(resources.proxy, SIDECAR_DEFAULTS),
+      jobs: resolveContainer(resources.jobs, SIDECAR_DEFAULTS),
+      backup: resolveContainer(resources.backup, DATA_COPY_DEFAULTS),
+      mover: resolveContainer(resources.mover, DATA_COPY_DEFAULTS),
+    },
+  };
+}
+
+function resolveContainer(
+  { cpu, memory, requests = {}, limits = {}, ephemeralStorage }: ContainerResourceOptions = {},
+  byDefault: { readonly cpu: string; readonly memory: Size; readonly memoryRequest?: Size },
+): ContainerResources {
+  const cpuLimit = cpuText(limits.cpu);
+  // A request above the default limit raises the limit.
+  const limit = limits.memory ?? memory ?? larger(byDefault.memory, requests.memory);
+  const defaultRequest = (limits.memory ?? memory) ? limit : (byDefault.memoryRequest ?? limit);
+  const defaultCpu =
+    cpuLimit !== undefined && millicores(cpuLimit) < millicores(byDefault.cpu) ? cpuLimit : byDefault.cpu;
+  return {
+    requests: { cpu: cpuText(requests.cpu) ?? cpuText(cpu) ?? defaultCpu, memory: requests.memory ?? defaultRequest },
+    limits: { cpu: cpuLimit, memory: limit },
+    ephemeralStorage,
+  };
+}
+
+function cpuText(cpu: string | CpuAmount | undefined): string | undefined {
+  return typeof cpu === 'object' ? cpu.amount : cpu;
+}
+
+function larger(one: Size, other: Size | undefined): Size {
+  return other !== undefined && bytes(other) > bytes(one) ? other : one;
+}
+
+/** Converts a CPU quantity to millicores. Returns NaN if it is invalid. */
+export function millicores(cpu: string): number {
+  if (!/^([1-9]\d*m|\d+(\.\d{1,3})?)$/.test(cpu)) return Number.NaN;
+  return cpu.endsWith('m') ? Number.parseInt(cpu, 10) : Number(cpu) * 1000;
+}
+
+/** The prop that sizes the servers by their data. */
+export interface DataSizeProps {
+  /**
+   * The amount of data that each server must be able to hold, as `used_memory` in `INFO memory` reports it. If `memory`
+   * is not set, the servers get the smallest multiple of 64Mi that holds this amount. If `memory` is set, validation
+   * fails if the data does not fit.
+   * @default - `memory` determines how much data fits
+   */
+  readonly dataSize?: Size;
+}
+
+/** Returns the memory limit that a server needs to hold `dataSize`, or undefined if `dataSize` is not set. */
+function memoryOfDataSize(props: DataSizeProps & BacklogProps): Size | undefined {
+  if (props.dataSize === undefined) return undefined;
+  const mebibytes = memoryForData(bytes(props.dataSize), backlogBytes(props)) / MIB;
+  return mebibytes % 1024 === 0 ? Size.gibibytes(mebibytes / 1024) : Size.mebibytes(mebibytes);
+}
+
+export function* dataSizeRules(
+  { memory, maxmemory, replicationBacklog }: BudgetOptions & { readonly memory: Size },
+  { dataSize }: DataSizeProps,
+): Generator<Violation> {
+  const { data } = memoryBudget(bytes(memory), { maxmemory, replicationBacklog });
+  if (dataSize === undefined || bytes(dataSize) <= data) return;
+  const needed = sizeText(memoryForData(bytes(dataSize), replicationBacklog));
+  const fix =
+    maxmemory === undefined
+      ? `Set 'memory' to at least ${needed}, or remove 'memory'.`
+      : "Increase 'memory' or 'maxmemory'.";
+  const held = `${Math.max(0, Math.floor(data / MIB))}Mi`;
+  yield violation(
+    ['dataSize'],
+    `'dataSize' must be at most ${held} with ${memory.asString()} of memory`,
+    dataSize.asString(),
+    fix,
+  );
+}
+
+/** The smallest allowed backlog, in bytes. It is Redis' default for `repl-backlog-size`. */
+const MIN_BACKLOG = MIB;
+
+/** The prop that sizes the replication backlog. */
+export interface BacklogProps {
+  /**
+   * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that falls further
+   * behind than this needs a full sync. The backlog counts towards `maxmemory`, so a larger backlog leaves less room
+   * for data. The size must be at least 1Mi, and at most 45% of `maxmemory`.
+   * @default - 1/32 of `memory` up to 64Mi, or 1% of `memory` if that is larger
+   */
+  readonly replicationBacklog?: Size;
+}
+
+export const backlogKeys: EntriesOf<BacklogProps> = { replicationBacklog: size('64Mi') };
+
+export function backlogBytes({ replicationBacklog }: BacklogProps): number | undefined {
+  return replicationBacklog && bytes(replicationBacklog);
+}
+
+export function* backlogRules(
+  { memory, maxmemory }: { readonly memory: Size; readonly maxmemory?: number },
+  { replicationBacklog }: BacklogProps,
+): Generator<Violation> {
+  if (replicationBacklog === undefined) return;
+  const max = largestBacklog(memoryBudget(bytes(memory), { maxmemory }));
+  const configured = bytes(replicationBacklog);
+  if (configured >= MIN_BACKLOG && configured <= max) return;
+  const limit = maxmemory === undefined ? 'memory' : 'maxmemory';
+  yield violation(
+    ['replicationBacklog'],
+    `'replicationBacklog' must be 1Mi to ${Math.floor(max / MIB)}Mi with ${memory.asString()} of memory`,
+    replicationBacklog.asString(),
+    configured > max
+      ? `Choose a smaller backlog, or increase '${limit}'. Otherwise, the backlog would leave too little room for data.`
+      : 'Increase it, or remove it to use the default.',
+  );
+}

@@ -1,9 +1,8 @@
 import { Duration } from 'cdk8s';
 import type { FailoverSettings } from '../../agent/failover-options.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { milliseconds, seconds } from '../../schema/units.js';
-import { count } from '../../schema/values.js';
+import { duration, milliseconds, seconds } from '../../schema/quantities.js';
+import { count } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 import { Profile } from '../../server/profile.js';
 import { type MemberSettings, majorityOfReplicas } from './members.js';

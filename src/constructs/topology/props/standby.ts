@@ -1,18 +1,15 @@
 import type { ServiceOptions } from '../../access/services.js';
-import type { OtherSite, OtherSiteTls } from '../../mover/bridge.js';
+import type { OtherSite, OtherSiteTls } from '../../mover/feeder-deployment.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { required } from '../../schema/value-kind.js';
-import { text } from '../../schema/values.js';
-import { type Violation, violation } from '../../schema/violation.js';
+import { required, text } from '../../schema/value-kind.js';
+import { secretNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 import { serviceKeys, serviceRules } from './access.js';
 import type { AuthSettings } from './auth.js';
 import type { BackupSettings } from './backup.js';
-import type { ExternalSettings } from './external.js';
-import { ADDRESS, passwordKey, tlsEntries } from './external.js';
+import { ADDRESS, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
 import { kubernetesRules } from './kubernetes.js';
 import { peers } from './network.js';
 import type { PersistenceSettings } from './persistence.js';
-import { secretNameRules, secretRules } from './secret.js';
 
 /** The props for disaster recovery in a second cluster. */
 export interface StandbyProps {

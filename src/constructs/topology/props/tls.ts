@@ -1,10 +1,8 @@
 import type { TlsKeys } from '../../kube/tls-volume.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
-import { seconds } from '../../schema/units.js';
-import { required } from '../../schema/value-kind.js';
-import { choice, text } from '../../schema/values.js';
-import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
+import { duration, seconds } from '../../schema/quantities.js';
+import { choice, required, text } from '../../schema/value-kind.js';
+import { objectNameRules, secretKeyRules, secretNameRules, type Violation, violation } from '../../schema/violation.js';
 import {
   type CertManagerOptions,
   TLS_CLIENTS,
@@ -14,7 +12,6 @@ import {
   type TlsSecretOptions,
 } from '../../tls/tls.js';
 import type { NamingSettings } from './naming.js';
-import { secretKeyRules, secretNameRules } from './secret.js';
 
 /** The TLS props of a topology. */
 export interface TlsProps {

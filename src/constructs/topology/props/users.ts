@@ -1,14 +1,11 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
-import type { Auth, AuthOptions } from '../../auth/auth.js';
+import { type ApplicationUser, type Auth, type AuthOptions, DEFAULT_USERS, RESERVED_USERS } from '../../auth/auth.js';
 import { allowsWritingMark, controlChannelMatching } from '../../auth/control-names.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
-import { type ApplicationUser, DEFAULT_USERS, RESERVED_USERS } from '../../auth/users.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
-import { required } from '../../schema/value-kind.js';
-import { choice, listOf, text } from '../../schema/values.js';
-import { type Violation, violation } from '../../schema/violation.js';
-import { secretRules } from './secret.js';
+import { choice, listOf, required, text } from '../../schema/value-kind.js';
+import { secretRules, type Violation, violation } from '../../schema/violation.js';
 
 export const userKeys: EntriesOf<Pick<AuthOptions, 'users' | 'defaultUser'>> = {
   users: listOf(

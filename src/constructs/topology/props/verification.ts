@@ -1,10 +1,14 @@
 import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { count, text } from '../../schema/values.js';
+import { count, text } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
-import { Drill, type DrillOptions } from '../../verification/drill.js';
-import { type VerificationOptions, verificationViolations } from '../../verification/verification-options.js';
+import {
+  Drill,
+  type DrillOptions,
+  type VerificationOptions,
+  verificationViolations,
+} from '../../verification/verification-options.js';
 import { imageRules } from './engine.js';
 
 /** The props for the verification Job. */

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { Spread } from '../../../../src/constructs/kube/spread.js';
+import { Spread } from '../../../../src/constructs/kube/pod-options.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault, Guarantees } from '../fault.js';
 import { switchedOver } from './guarantees.js';

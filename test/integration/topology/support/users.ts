@@ -1,8 +1,7 @@
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
-import { Auth } from '../../../../src/constructs/auth/auth.js';
-import type { ApplicationUser } from '../../../../src/constructs/auth/users.js';
+import { type ApplicationUser, Auth } from '../../../../src/constructs/auth/auth.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
-import { Drill } from '../../../../src/constructs/verification/drill.js';
+import { Drill } from '../../../../src/constructs/verification/verification-options.js';
 import { ask } from '../../../../src/redis/connection.js';
 import { derivedPassword, type InternalUser } from '../../../../src/redis/internal-users.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';

@@ -1,6 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Topology } from '../../../../src/constructs/topology/topology.js';
+import { Topology } from '../../../../src/constructs/topology/settings.js';
 import { Auth, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { EVERY_PROP, TOPOLOGIES } from '../topologies.js';
 import { BACKUP } from './refusals/backup.js';

@@ -1,7 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
-import { Auth, type AuthOptions, SentinelAuth } from '../../../../src/constructs/auth/auth.js';
-import type { ApplicationUser } from '../../../../src/constructs/auth/users.js';
-import { Topology } from '../../../../src/constructs/topology/topology.js';
+import { type ApplicationUser, Auth, type AuthOptions, SentinelAuth } from '../../../../src/constructs/auth/auth.js';
+import { Topology } from '../../../../src/constructs/topology/settings.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
 const shop: ApplicationUser = { name: 'shop' };

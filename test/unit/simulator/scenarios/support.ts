@@ -1,4 +1,4 @@
-import { Topology } from '../../../../src/constructs/topology/topology.js';
+import { Topology } from '../../../../src/constructs/topology/settings.js';
 import type { ClusterSize } from '../../../../src/simulator/scenarios/placement.js';
 import { type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
