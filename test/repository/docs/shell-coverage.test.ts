@@ -8,6 +8,10 @@ import { PAGES, read, root } from './support/pages.js';
 const NOT_RUN = [
   ['README.md', 'npm ci && npm test', 'it runs this test suite'],
   ['README.md', 'kind create cluster', 'kind needs Docker, so only the other three commands are run'],
+  ['docs/day-2.md', 'annotate externalsecret', 'it needs the External Secrets Operator'],
+  ['docs/day-2.md', 'sops set', 'it needs the private key of an encrypted file'],
+  ['docs/gitops.md', 'argocd -o wide --watch', 'it runs until it is interrupted'],
+  ['docs/gitops.md', 'flux-system --watch', 'it runs until it is interrupted'],
   ['docs/hardening.md', 'docker build', 'it needs an image builder and a registry'],
   ['docs/languages.md', 'pip install', 'it needs PyPI, Maven Central and NuGet'],
 ] as const;

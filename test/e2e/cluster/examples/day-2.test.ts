@@ -58,6 +58,7 @@ it('the CI checks pass unless dist/ is outdated', async () => {
 it('an upgrade to the same version, and the switch to server-side apply, replace no pod', async () => {
   const before = await podIds(production);
   await shell.must(example('docs/day-2.md', 'npm install', { [GIT_URL]: ARCHIVE }));
+  await shell.must(example('docs/day-2.md', 'preview the change'));
   await shell.must(example('docs/gitops.md', '--force-conflicts'));
   await healthy();
   expect(await podIds(production)).toEqual(before);
@@ -93,7 +94,7 @@ it('the volumes move to another storage class and grow, and so does the memory',
 
   edit('4Gi');
   // `diff` exits with 3, because Kubernetes would refuse the larger volumes without `resize`.
-  await shell.must(example('docs/day-2.md', 'rollout status'), { ...CONFIRMED, failures: [3] });
+  await shell.must(example('docs/day-2.md', 'resize production &&'), { ...CONFIRMED, failures: [3] });
   expect(await volumes('resources.requests.storage')).toBe('12Gi 12Gi 12Gi');
   expect((await podIds(production)).filter((id) => before.includes(id))).toEqual([]);
   await shell.until('cdkrs cli production -- GET kept', /^yes/);
