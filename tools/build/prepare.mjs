@@ -1,6 +1,6 @@
-// npm's `prepare` script, which builds the package when it is installed from Git. npm also runs this script after `npm
-// ci`, which needs no build, and after `prepack`, which has just built the package. In those two cases the script does
-// nothing.
+// Builds the package when it is installed from Git, for which npm runs `npm install` in a temporary clone. It does
+// nothing after `npm ci`, which needs no build. The script is `postprepare`, because npm warns about a `prepare` script
+// whenever the tarball is installed, although it does not run that script then.
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

@@ -26,6 +26,12 @@ it('the package has at most 7 MB when unpacked', () => {
   expect(unpackedBytes).toBeLessThanOrEqual(7_000_000);
 });
 
+it('the package has no script that npm warns about at installation, and at most 20 scripts', () => {
+  const scripts = Object.keys(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).scripts);
+  expect(scripts.filter((name) => ['preinstall', 'install', 'postinstall', 'prepare'].includes(name))).toEqual([]);
+  expect(scripts.length).toBeLessThanOrEqual(20);
+});
+
 it('publint reports no problems in the package', async () => {
   const { buffer } = archive;
   const { messages, pkg } = await publint({ pack: { tarball: buffer as ArrayBuffer }, strict: true });
