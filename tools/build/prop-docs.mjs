@@ -1,5 +1,5 @@
 // Extracts the docstrings of RedisSentinelProps for `import docstrings from 'docstrings:props'`. They are the only
-// source of the descriptions and defaults in `explain`, `init`, the JSON Schema and docs/configuration.md.
+// source of the descriptions and defaults in `explain`, `init`, the JSON Schema and docs/configuration.
 //
 // The extractor follows the type of each prop. If the type is a class such as `Auth`, it reads the type `AuthFields` in
 // src/constructs/topology/props instead, which lists the keys of that class in a topology file.

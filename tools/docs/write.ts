@@ -6,9 +6,10 @@ import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-sc
 import { withAlertTable } from './alerts.js';
 import { CHARTS, renderChart } from './charts.js';
 import { withCommands } from './commands.js';
-import { withKeyTables } from './configuration.js';
+import { CONFIGURATION_INDEX, configurationPages } from './configuration.js';
 import { withDurabilityTables } from './durability.js';
 import { extract } from './medians.js';
+import { withDiffOutput } from './readme.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
 // Regenerates the JSON schema, the generated sections of the documentation, the pictures and the cluster measurements
@@ -17,7 +18,10 @@ import { jobOfPage, withSimulated } from './simulated.js';
 const ROOT = join(__dirname, '..');
 
 writeFileSync(join(ROOT, SCHEMA_FILE), `${JSON.stringify(topologyJsonSchema(), undefined, 2)}\n`);
-rewrite('docs/configuration.md', withKeyTables);
+for (const [page, text] of configurationPages(readFileSync(join(ROOT, CONFIGURATION_INDEX), 'utf8'))) {
+  writeFileSync(join(ROOT, page), text);
+}
+rewrite('README.md', (page) => withDiffOutput(page, join(__dirname, 'main.js')));
 rewrite('docs/metrics.md', withAlertTable);
 rewrite('docs/durability-evidence.md', (page) =>
   withDurabilityTables(page, readFileSync(join(ROOT, 'bench/records/durability.jsonl'), 'utf8')),

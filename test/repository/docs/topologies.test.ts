@@ -6,8 +6,8 @@ import { clientLimits, memoryBudget } from '../../../src/constructs/server/memor
 import { Engine } from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { TopologyFileError } from '../../../src/topology-file/problem.js';
-import { withKeyTables } from '../../../tools/docs/configuration.js';
-import { BLOCKS, type Block, read } from './support/pages.js';
+import { CONFIGURATION_INDEX, configurationPages } from '../../../tools/docs/configuration.js';
+import { BLOCKS, type Block, PAGES, read } from './support/pages.js';
 
 const yaml = BLOCKS.filter(({ language }) => language === 'yaml');
 const isRefused = ({ words }: Block) => words[0] === 'refused';
@@ -57,9 +57,9 @@ describe('topologies', () => {
 });
 
 it('the key tables match the props (`npm run docs` updates them)', () => {
-  const page = read('docs/configuration.md');
-  expect(withKeyTables(page)).toBe(page);
-  expect(page).toContain('| `failover.downAfter` |');
+  const written = PAGES.filter((page) => page.startsWith('docs/configuration'));
+  expect(new Map(written.map((page) => [page, read(page)]))).toEqual(configurationPages(read(CONFIGURATION_INDEX)));
+  expect(read('docs/configuration/durability.md')).toContain('| `failover.downAfter` |');
 });
 
 it('the sizing tables match the calculated memory budget and client limits', () => {
