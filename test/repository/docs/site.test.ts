@@ -88,10 +88,13 @@ describe.skipIf(!CHROMIUM)('the built site', { tags: 'long' }, () => {
     expect(missing).toEqual([]);
   });
 
-  it.each(['README.md', 'docs/configuration.md', 'docs/api.md'])('%s fits the width of a phone', async (path) => {
-    const page = await open(path, 375);
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
-  });
+  it.each(['README.md', 'docs/configuration/network.md', 'docs/api.md'])(
+    '%s fits the width of a phone',
+    async (path) => {
+      const page = await open(path, 375);
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
+    },
+  );
 
   it.each(PAGES.filter((page) => read(page).includes('```mermaid')))('draws the diagrams of %s', async (path) => {
     const page = await open(path);
@@ -99,10 +102,12 @@ describe.skipIf(!CHROMIUM)('the built site', { tags: 'long' }, () => {
     await expect.poll(() => page.locator('.diagram > svg').count(), { timeout: 60_000 }).toBe(count);
   });
 
-  it('opens the simulator from the navigation bar', async () => {
+  it('opens the simulator from the navigation bar, and returns to the documentation', async () => {
     const page = await open('README.md');
     await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Simulator' }).click();
     await page.locator('#simulator button').first().waitFor();
     expect(page.url()).toContain(`${SITE}/simulator/index.html`);
+    await page.getByRole('link', { name: 'Get started' }).click();
+    await page.waitForURL(`${SITE}/docs/getting-started.html`);
   });
 });

@@ -1,18 +1,23 @@
 // The documentation site. `npm run site` builds it into build/site from the Markdown pages of the repository.
 //   SITE_BASE        the path under which the site is served, such as /cdk8s-redis-sentinel
 //   SITE_REPOSITORY  the URL of the repository on GitHub; without it, links to source files become plain text
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { slug } from 'github-slugger';
 import { defineConfig } from 'vitepress';
 import { root } from '../../build/asset-plugins.mjs';
-import { buildPage } from '../../build/page.mjs';
 import { githubPages } from '../markdown.mjs';
 import { listPages, sidebarOf } from '../navigation.mjs';
+import { writeSimulator } from '../simulator.mjs';
 
 const { name, description } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const repository = process.env.SITE_REPOSITORY;
 const pages = listPages(root);
+const nav = [
+  { text: 'Get started', link: '/docs/getting-started' },
+  { text: 'Configuration', link: '/docs/configuration' },
+  { text: 'API', link: '/docs/api' },
+];
 
 export default defineConfig({
   title: name,
@@ -32,9 +37,7 @@ export default defineConfig({
   },
   themeConfig: {
     nav: [
-      { text: 'Get started', link: '/docs/getting-started' },
-      { text: 'Configuration', link: '/docs/configuration' },
-      { text: 'API', link: '/docs/api' },
+      ...nav,
       // The simulator is a separate application. A target makes the browser load it instead of VitePress' router.
       { text: 'Simulator', link: '/simulator/index.html', target: '_self' },
     ],
@@ -54,15 +57,11 @@ export default defineConfig({
             // Abbreviations must match exactly, or "OOM" would find "room".
             fuzzy: (term) => (term.length > 5 ? 0.2 : false),
             // Guides rank above generated references and records.
-            boostDocument: (id) => (/\/(api|internals|measurements|CHANGELOG)\b/.test(id) ? 0.3 : 1),
+            boostDocument: (id) => (/\/(api|configuration\/\w+|internals|measurements|CHANGELOG)\b/.test(id) ? 0.3 : 1),
           },
         },
       },
     },
   },
-  async buildEnd({ outDir }) {
-    const folder = join(outDir, 'simulator');
-    mkdirSync(folder, { recursive: true });
-    for (const [file, text] of Object.entries(await buildPage())) writeFileSync(join(folder, file), text);
-  },
+  buildEnd: ({ outDir }) => writeSimulator(outDir, [{ text: name, link: '/index' }, ...nav]),
 });
