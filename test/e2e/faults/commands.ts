@@ -5,10 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { evaluateFault } from '../../support/load/evaluate.js';
 import { parseHistory } from '../../support/load/history.js';
-import type { ClientOutcome } from '../clients/record.js';
-import type { Figure } from '../cluster/support/figures.js';
-import type { Outcome } from './outcome.js';
-import { type Beyond, FOLDER, pagesOf } from './pages.js';
+import { FOLDER, pagesOf, readMeasurements } from './pages.js';
 import { plot } from './plot.js';
 
 const [command, ...args] = process.argv.slice(2);
@@ -40,12 +37,7 @@ switch (command) {
 
 function writePages(): void {
   mkdirSync(FOLDER, { recursive: true });
-  const kept = <T>(file: string) => JSON.parse(read(`bench/records/${file}`)) as readonly T[];
-  const [outcomes, figures] = [kept<Outcome>('report.json'), kept<Figure>('figures.json')];
-  const pages = pagesOf(
-    { outcomes, figures, beyond: kept<Beyond>('beyond.json'), clients: kept<ClientOutcome>('clients.json') },
-    read,
-  );
+  const pages = pagesOf(readMeasurements(read), read);
   for (const [page, text] of pages) writeFileSync(page, text);
   const old = readdirSync(FOLDER).map((file) => `${FOLDER}/${file}`);
   for (const page of old.filter((page) => !pages.has(page))) rmSync(page);

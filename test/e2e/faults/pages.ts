@@ -1,5 +1,6 @@
 import { type ClientOutcome, clientTable } from '../clients/record.js';
 import { type Figure, markdownTable, median, tableOf } from '../cluster/support/figures.js';
+import type { Trial } from '../durability/record.js';
 import type { Outcome } from './outcome.js';
 import { dayOf, daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
@@ -29,6 +30,26 @@ export interface Measurements {
   readonly beyond: readonly Beyond[];
   /** The results of the client libraries. */
   readonly clients: readonly ClientOutcome[];
+  /** The trials with unmodified client libraries that never call `WAIT`. */
+  readonly durability: readonly Trial[];
+}
+
+/**
+ * Reads the files in `bench/records`.
+ * @param read returns the text of a file, by its path in the repository
+ */
+export function readMeasurements(read: (path: string) => string): Measurements {
+  const record = (file: string) => read(`bench/records/${file}`);
+  return {
+    outcomes: JSON.parse(record('report.json')),
+    figures: JSON.parse(record('figures.json')),
+    beyond: JSON.parse(record('beyond.json')),
+    clients: JSON.parse(record('clients.json')),
+    durability: record('durability.jsonl')
+      .split('\n')
+      .filter(Boolean)
+      .map((line) => JSON.parse(line)),
+  };
 }
 
 /**
@@ -36,13 +57,14 @@ export interface Measurements {
  * @param read returns a page's current text
  */
 export function pagesOf(
-  { outcomes, figures, beyond, clients }: Measurements,
+  { outcomes, figures, beyond, clients, durability }: Measurements,
   read: (page: string) => string,
 ): ReadonlyMap<string, string> {
   const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
   const index = filled(read(INDEX), 'faults', [overview(outcomes), ...beyondTable(beyond)].join('\n'));
+  const readme = filled(read('README.md'), 'faults', evidenceSentence(outcomes, beyond));
   return new Map([
-    ['README.md', filled(filled(read('README.md'), 'faults', inShort(outcomes, beyond)), 'times', times(outcomes))],
+    ['README.md', filled(readme, 'times', outageTable(outcomes, durability))],
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
     [INDEX, filled(index, 'cluster', tableOf(figures))],
     ...profiles.map(([profile, own]) => [`${FOLDER}/${profile}.md`, pageOf(profile, own)] as const),
@@ -62,43 +84,53 @@ const README_FAULTS: Readonly<Record<string, string>> = {
 
 /**
  * The README's table of write outages. It includes the trials of both engines, but only from the most recent day in the
- * record and the day before it. Earlier trials ran older code, and a run of several hours can cross midnight.
+ * record and the day before it. Earlier trials ran older code, and a run of several hours can cross midnight. If the
+ * fault suite did not run `durable` on those days, that column shows the durability trials.
  */
-function times(outcomes: readonly Outcome[]): string {
+function outageTable(outcomes: readonly Outcome[], durability: readonly Trial[]): string {
   const allDays = [...new Set(outcomes.map(dayOf))].sort();
   const days = allDays.filter((day) => Date.parse(allDays.at(-1) ?? day) - Date.parse(day) <= DAY_MS);
   const recent = outcomes.filter((trial) => days.includes(dayOf(trial)));
-  const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
-  const cells = (fault: string, profile: string) => {
-    const outages = recent
+  const hasDurable = recent.some(({ topology }) => topology.profile === 'durable');
+  const outages = (fault: string, profile: string) =>
+    recent
       .filter((trial) => trial.fault === fault && trial.topology.profile === profile)
       .map(({ writeOutage }) => writeOutage);
-    if (outages.length === 0) return ['not measured', '0'];
-    return [`${seconds(median(outages))} (${seconds(Math.max(...outages))})`, `${outages.length}`];
-  };
   const rows = Object.entries(README_FAULTS).map(([fault, label]) => [
     label,
-    ...cells(fault, 'default'),
-    ...cells(fault, 'strict'),
+    outageCell(outages(fault, 'default')),
+    outageCell(outages(fault, 'strict')),
+    outageCell(hasDurable ? outages(fault, 'durable') : durableOutages(durability, fault)),
   ]);
-  const table = markdownTable(['Event', '`default` profile', 'Trials', '`strict` profile', 'Trials'], rows);
-  return [...table, '', `These trials ran on ${days.join(' and ')}.`].join('\n');
+  const source = hasDurable
+    ? `These trials ran on ${days.join(' and ')}.`
+    : `\`default\` and \`strict\` ran on ${days.join(' and ')}. \`durable\` ran [separately](docs/durability-evidence.md#results), with other clients.`;
+  return [...markdownTable(['Write outage', '`default`', '`strict`', '`durable`'], rows), '', source].join('\n');
 }
 
-function inShort(outcomes: readonly Outcome[], beyond: readonly Beyond[]): string {
-  const lost = sumOf(outcomes, ({ lostConfirmed }) => lostConfirmed);
+/** Returns the outage of each `durable` trial without TLS: the longest among the client libraries inside the cluster. */
+function durableOutages(trials: readonly Trial[], fault: string): number[] {
+  return trials
+    .filter((trial) => trial.fault === fault && trial.profile === 'durable' && !trial.tls)
+    .map(({ clients = [] }) => clients.filter(({ client }) => client.includes('redis') && !client.endsWith(' outside')))
+    .filter((clients) => clients.length > 0)
+    .map((clients) => Math.max(...clients.map(({ outageMs }) => outageMs)));
+}
+
+function outageCell(outages: readonly number[]): string {
+  if (outages.length === 0) return 'not measured';
+  const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
+  const spread = outages.length === 1 ? 'one trial' : `worst of ${outages.length}: ${seconds(Math.max(...outages))}`;
+  return `**${seconds(median(outages))}**<br>${spread}`;
+}
+
+function evidenceSentence(outcomes: readonly Outcome[], beyond: readonly Beyond[]): string {
+  const lost = grouped(sumOf(outcomes, ({ lostConfirmed }) => lostConfirmed));
   const confirmed = grouped(sumOf(outcomes, ({ confirmed }) => confirmed));
-  return [
-    `[Measurements](${INDEX}) records ${outcomes.length + beyond.length} fault trials on the test cluster.`,
-    `In ${outcomes.length} of those trials, replicas confirmed ${confirmed} writes, of which ${grouped(lost)} were lost.`,
-    ...(beyond.length === 0 ? [] : [beyondInShort(beyond)]),
-  ].join('\n');
-}
-
-function beyondInShort(beyond: readonly Beyond[]): string {
-  const failures = Math.min(...beyond.map((trial) => trial.failures));
-  const lost = grouped(beyond.reduce((sum, { lostConfirmed }) => sum + lostConfirmed, 0));
-  return `The other ${beyond.length} had ${failures} failures at once, which no guarantee covers, and lost ${lost} confirmed writes.`;
+  const result = `In [${outcomes.length} recorded fault trials](${INDEX}) on Kubernetes, **${lost} of ${confirmed} writes that a replica had confirmed were lost**`;
+  const lostBeyond = beyond.reduce((sum, { lostConfirmed }) => sum + lostConfirmed, 0);
+  if (lostBeyond === 0) return `${result}.`;
+  return `${result};\nseparate trials with more failures at once than their profile tolerates lost ${grouped(lostBeyond)}.`;
 }
 
 /** Returns the table of the trials that exceed the guarantees, if there are any. */

@@ -1,11 +1,24 @@
 import { expect, it } from 'vitest';
+import { evaluationText } from '../../../src/cli/status/table.js';
 import { Persistence, Profile } from '../../../src/index.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
+import { blocksOf } from '../../repository/docs/support/pages.js';
 import { untilPhase } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, jobOptions } from '../restore/job-options.js';
 import { receivingRehearsal } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { evaluated, untilEvaluated } from './support/status.js';
+
+/** Returns the sorted lines of `status` without names, measured values and padding. */
+function layoutOf(status = ''): string[] {
+  return status
+    .trim()
+    .replaceAll(/(cache|production)(-\d)?/g, 'NAME')
+    .replaceAll(/(?<= )(-|[\d.]+(%| [KM]iB| B| s)?)(?=\s|$)/g, 'VALUE')
+    .replaceAll(/ +/g, ' ')
+    .split('\n')
+    .sort();
+}
 
 it('derives the status from the agents: healthy, or unhealthy while a replica hangs', async () => {
   const { rehearsal, master } = await healthyRehearsal();
@@ -14,6 +27,10 @@ it('derives the status from the agents: healthy, or unhealthy while a replica ha
   const healthy = await until('healthy');
   expect(healthy.servers.map(({ role }) => role).sort()).toEqual(['master', 'replica', 'replica']);
   expect(healthy.sentinels.map(({ master }) => master)).toEqual([master, master, master]);
+  const documented = blocksOf('README.md').find(({ words }) => words[0] === 'status');
+  await expect
+    .poll(async () => layoutOf(evaluationText(await evaluated(rehearsal))), { timeout: 30_000 })
+    .toEqual(layoutOf(documented?.text));
 
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   rehearsal.killServer(replica, 'SIGSTOP');

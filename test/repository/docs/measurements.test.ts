@@ -1,18 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { ClientOutcome } from '../../e2e/clients/record.js';
-import type { Figure } from '../../e2e/cluster/support/figures.js';
-import type { Outcome } from '../../e2e/faults/outcome.js';
-import { type Beyond, FOLDER, pagesOf } from '../../e2e/faults/pages.js';
+import { FOLDER, pagesOf, readMeasurements } from '../../e2e/faults/pages.js';
 import { read, root } from './support/pages.js';
 
-const kept = <T>(file: string) => JSON.parse(readFileSync(join(root, 'bench/records', file), 'utf8')) as readonly T[];
-const [outcomes, figures] = [kept<Outcome>('report.json'), kept<Figure>('figures.json')];
-const pages = pagesOf(
-  { outcomes, figures, beyond: kept<Beyond>('beyond.json'), clients: kept<ClientOutcome>('clients.json') },
-  read,
-);
+const pages = pagesOf(readMeasurements(read), read);
 
 it.each([...pages])('%s shows the recorded results of the fault suite and the cluster tests', (page, text) => {
   expect(existsSync(join(root, page)) && read(page)).toBe(text);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../e2e/faults/catalogue.js';
 import type { Guarantees } from '../../e2e/faults/fault.js';
 import { type Outcome, outcomeOf } from '../../e2e/faults/outcome.js';
-import { pagesOf } from '../../e2e/faults/pages.js';
+import { type Measurements, pagesOf } from '../../e2e/faults/pages.js';
 import { plot } from '../../e2e/faults/plot.js';
 import { daysOf, filled, table } from '../../e2e/faults/report.js';
 import { NO_POSITIONS, NO_SWITCHOVER, sabotaged } from '../../e2e/faults/sabotage.js';
@@ -255,6 +255,7 @@ describe('the report pages', () => {
       ],
       figures: [],
       clients: [],
+      durability: [],
       beyond: [
         {
           profile: 'default',
@@ -283,18 +284,32 @@ describe('the report pages', () => {
     ]);
   });
 
+  const readmeOf = (record: Partial<Measurements>) =>
+    pagesOf({ outcomes: [], figures: [], clients: [], beyond: [], durability: [], ...record }, read).get('README.md');
+
   it('summarize the write outages of the two most recent days in the README', () => {
     const on = (day: string, writeOutage: number) =>
       outcome({ writeOutage, history: `h-${Date.parse(day).toString(36)}.jsonl` });
     const outcomes = [on('2026-12-27', 200), on('2026-12-26', 9000), on('2026-12-28', 400)];
-    const readme = pagesOf({ outcomes, figures: [], clients: [], beyond: [] }, read).get('README.md');
-    expect(readme).toMatch(/\| The master crashes +\| not measured +\| 0 +\| 0\.30 s \(0\.40 s\) +\| 2 /);
-    expect(readme).toContain('These trials ran on 2026-12-27 and 2026-12-28.');
+    const readme = readmeOf({ outcomes });
+    expect(readme).toMatch(/\| The master crashes +\| not measured +\| \*\*0\.30 s\*\*<br>worst of 2: 0\.40 s/);
+    expect(readme).toContain('ran on 2026-12-27 and 2026-12-28.');
+  });
+
+  it('take the outages of durable from the durability trials only if the fault suite has none', () => {
+    const clients = [{ client: 'ioredis', acknowledged: 9, lost: 0, errors: 0, outageMs: 700 }];
+    const durability = [{ profile: 'durable', engine: 'redis', tls: false, fault: 'master killed', load: 1, clients }];
+    expect(readmeOf({ durability })).toMatch(/\*\*0\.70 s\*\*<br>one trial.*separately/s);
+
+    const topology = { ...outcome({}).topology, profile: 'durable' } as const;
+    const history = `h-${Date.parse('2026-12-28').toString(36)}.jsonl`;
+    const readme = readmeOf({ durability, outcomes: [outcome({ topology, history, writeOutage: 100 })] });
+    expect(readme).toContain('**0.10 s**<br>one trial');
+    expect(readme).not.toContain('separately');
   });
 
   it('mention the trials that exceeded the guarantees next to the claim that nothing was lost', () => {
-    expect(pages.get('README.md')).toContain('of which 0 were lost.\nThe other 1 had 3 failures at once');
-    expect(pages.get('README.md')).toContain('lost 1,234 confirmed writes');
+    expect(pages.get('README.md')).toMatch(/\*\*0 of [\d,]+ writes [^.]+ than their profile tolerates lost 1,234\./);
     expect(pages.get('docs/measurements.md')).toContain('three at once');
   });
 

@@ -11,14 +11,14 @@ import { provideImages } from '../support/images.js';
 import { rcloneConfig, startStore } from '../support/store.js';
 import { inPod, podIds, startRedis, workspace } from './support.js';
 
-it("the first commands of the CLI's page and of the README's kind example deploy a healthy topology", async () => {
+it("the first commands of the CLI's page and of the kind example deploy a healthy topology", async () => {
   const { shell } = await workspace('first', 'memory: 1Gi');
   await shell.must('kubectl delete secret cache-auth');
   expect(await shell.must(example('docs/cli.md', 'init charts/cache.yaml'))).toContain('healthy');
 
   const { shell: kind } = await workspace('kind', 'memory: 1Gi');
   await kind.must(`cdkrs synth '${root}/charts/development.yaml'`);
-  const log = await kind.must(example('README.md', 'kind create', { 'kind create cluster': '' }));
+  const log = await kind.must(example('docs/getting-started.md', 'kind create', { 'kind create cluster': '' }));
   expect(log).toMatch(/"verdict":\s*"healthy"/);
 });
 
