@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 4096] [--profile strict] [--crashes 1]
+// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 4096] [--profile strict] [--updates 1] [--crashes 1]
 //   Rehearses a rolling update and crashes of the master, with 2,000 writes a second. The built checkouts take turns, and
 //   only one topology runs at a time. It needs four times the data's size in memory, and as much on disk.
 //   Exits with 1 if a write is lost.
@@ -20,10 +20,10 @@ const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('COPY', 'original', '
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { mebibytes: option('4096'), profile: option('strict'), crashes: option('1') };
+  const options = { mebibytes: option('4096'), profile: option('strict'), updates: option('1'), crashes: option('1') };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   if (positionals.length === 0) throw new Error('Pass the folder of each checkout to measure.');
-  const [mebibytes, crashes] = [Number(values.mebibytes), Number(values.crashes)];
+  const [mebibytes, updates, crashes] = [Number(values.mebibytes), Number(values.updates), Number(values.crashes)];
   let lost = 0;
   for (const checkout of positionals) {
     const topology = { profile: values.profile, memory: '8Gi' };
@@ -33,7 +33,7 @@ export async function main(args: readonly string[]): Promise<number> {
       rehearsal.start();
       for (let time = 0; time < crashes; time++) lost += await crash(rehearsal, 'empty');
       await fill(rehearsal, mebibytes);
-      lost += await update(rehearsal);
+      for (let time = 0; time < updates; time++) lost += await update(rehearsal);
       for (let time = 0; time < crashes; time++) lost += await crash(rehearsal, 'full');
     } finally {
       await rehearsal.close();
