@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/compare BASELINE [--profile default] [--idle 60] [--times 9]
+// node bench/run.mjs bench/compare BASELINE [--profile default] [--memory 1Gi] [--idle 60] [--times 9]
 //   Rehearses this checkout and the checkout in the folder BASELINE side by side. Both must be built.
 //   --idle   The seconds for which the agents' idle CPU is measured, or 0.
 //   --times  The number of crashes and of switchovers in each topology, or 0. The topologies take turns.
@@ -22,13 +22,14 @@ type Fault = 'crash' | 'switchover';
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { profile: option('default'), idle: option('60'), times: option('9') };
+  const options = { profile: option('default'), memory: option('1Gi'), idle: option('60'), times: option('9') };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const [folder] = positionals;
   const [idleSeconds, times] = [Number(values.idle), Number(values.times)];
   if (!folder) throw new Error('Pass the folder of the checkout to compare with.');
   if (!(idleSeconds + times > 0)) throw new Error('--idle and --times must be numbers, and one must be positive.');
-  const create = (checkout: string) => Rehearsal.create(synthesizeWith(checkout, { profile: values.profile }));
+  const topology = { profile: values.profile, memory: values.memory };
+  const create = (checkout: string) => Rehearsal.create(synthesizeWith(checkout, topology));
   const [baseline, current] = [await create(folder), await create('.')];
   try {
     for (const rehearsal of [baseline, current]) rehearsal.start();
