@@ -5,7 +5,7 @@ import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
 import type { Persistence } from '../../src/constructs/kube/persistence.js';
 import { Engine } from '../../src/contract/engine/engine.js';
-import { queryInfo } from '../../src/programs/replication/query.js';
+import { queryInfo } from '../../src/redis/client.js';
 import { PlainServer, type Program } from '../../test/integration/mover/support/plain-server.js';
 import { objectsOf } from '../../test/integration/topology/support/rehearsed.js';
 import { RECEIVING, untilPhase } from '../../test/support/feeder-client.js';

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import { encode } from '../../src/redis/connection.js';
+import { encode } from '../../src/redis/encode.js';
 import { authCommand, type Endpoint } from '../../src/redis/endpoint.js';
 
 /** A run fails if a reply takes longer, so that the benchmark never hangs. */

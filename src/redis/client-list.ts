@@ -15,8 +15,8 @@ export function clientsIn(text: string): ListedClient[] {
     .filter((line) => line.includes(' addr='))
     .map((line) => {
       const field = (name: string) => {
-        const at = line.indexOf(` ${name}=`);
-        return at < 0 ? '' : (line.slice(at + name.length + 2).split(' ', 1)[0] ?? '');
+        const at = ` ${line}`.indexOf(` ${name}=`);
+        return at < 0 ? '' : (line.slice(at + name.length + 1).split(' ', 1)[0] ?? '');
       };
       return { host: hostOf(field('addr')), field };
     });
@@ -46,4 +46,18 @@ export function connectionsByHost(clients: readonly ListedClient[]): HostConnect
     hosts.set(host, { host, connections: connections + 1, idle: idle + Number(isIdle) });
   }
   return [...hosts.values()].sort((a, b) => b.connections - a.connections);
+}
+
+/**
+ * Returns the client IDs of the Sentinels' command connections that are blocked (flag `b`) in a CLIENT LIST reply.
+ *
+ * This splits lines into fields instead of using a regular expression. A client's name can be several megabytes long,
+ * and backtracking over it would stall the agent.
+ */
+export function blockedSentinels(list: string): string[] {
+  return clientsIn(list).flatMap(({ field }) => {
+    const name = field('name');
+    const isSentinel = name.startsWith('sentinel-') && name.endsWith('-cmd');
+    return isSentinel && field('flags').includes('b') ? field('id') : [];
+  });
 }

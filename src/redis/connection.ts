@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
+import { type Argument, encode, encodeCommands } from './encode.js';
 import { authCommand, dial, type Endpoint, needsNoPassword, outcomeOfError } from './endpoint.js';
 import { type Failure, isList, kindOfError, type Outcome, type Reply } from './outcome.js';
-import { LIMITS, Parser, type ParserLimits, ProtocolError } from './parser.js';
+import { Parser, type ParserLimits, ProtocolError } from './parser.js';
 import { Timer } from './timer.js';
 
 export type { Endpoint } from './endpoint.js';
@@ -23,6 +24,17 @@ export interface ConnectionOptions {
    * @default 10000
    */
   readonly maxPending?: number;
+  /**
+   * How the strings in replies are decoded. `latin1` preserves binary data, with one character for each byte.
+   * @default 'utf8'
+   */
+  readonly encoding?: 'utf8' | 'latin1';
+  /**
+   * Closes the connection if a command is pending and no data has moved for this many milliseconds. Unlike a command's
+   * timeout, this allows for large values and long pipelines.
+   * @default - no timeout
+   */
+  readonly idleTimeoutMs?: number;
 }
 
 export type ConnectionState = 'connecting' | 'ready' | 'closed';
@@ -62,11 +74,16 @@ export class Connection {
   private readonly parser: Parser;
   private readonly openedAt = performance.now();
   private readonly pending: Pending[] = [];
+  /**
+   * The number of entries at the start of `pending` that have received their reply. They are removed in bulk, because a
+   * `shift()` for each reply is slow on a long array.
+   */
+  private replied = 0;
   private settleReady: Settle = () => {};
   private settleClosed: (outcome: Failure) => void = () => {};
   private readyAt?: number;
   private ended?: Failure;
-  private outbox = '';
+  private outbox: (readonly Argument[])[] = [];
   private flushing = false;
   /**
    * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user.
@@ -93,11 +110,17 @@ export class Connection {
     this.closed = new Promise((resolve) => {
       this.settleClosed = resolve;
     });
-    this.parser = new Parser((reply, push) => this.receive(reply, push), options.limits ?? LIMITS);
+    this.parser = new Parser((reply, push) => this.receive(reply, push), options.limits, options.encoding);
     this.socket = dial(endpoint, (chunk) => this.take(chunk));
     this.socket.on('error', (error) => this.end(outcomeOfError(error, this.waitedMs())));
     this.socket.on('close', () => this.end({ kind: 'refused', message: 'the connection was closed' }));
+    if (options.idleTimeoutMs) this.closeWhenIdle(options.idleTimeoutMs);
     this.authenticate();
+  }
+
+  /** The reason why the connection has closed. Undefined while it is open. */
+  get failure(): Failure | undefined {
+    return this.ended;
   }
 
   get state(): ConnectionState {
@@ -111,7 +134,7 @@ export class Connection {
    * until its reply arrives.
    */
   get oldestPendingSince(): number | undefined {
-    const [oldest] = this.pending;
+    const oldest = this.pending[this.replied];
     if (this.state !== 'ready' || !oldest) return undefined;
     return Math.max(oldest.sentAt, this.readyAt as number);
   }
@@ -127,20 +150,27 @@ export class Connection {
    * @param timeoutMs how long to wait for the reply. If omitted, there is no timeout.
    * @param noReplyCommand a command to send first, with its reply suppressed by `CLIENT REPLY SKIP`
    */
-  send(args: readonly string[], timeoutMs?: number, noReplyCommand?: readonly string[]): Promise<Outcome> {
+  send(args: readonly Argument[], timeoutMs?: number, noReplyCommand?: readonly string[]): Promise<Outcome> {
     if (this.ended) return Promise.resolve(this.ended);
-    const [oldest] = this.pending;
-    if (oldest && this.pending.length >= (this.options.maxPending ?? MAX_PENDING)) {
+    const oldest = this.pending[this.replied];
+    const count = this.pending.length - this.replied;
+    if (oldest && count >= (this.options.maxPending ?? MAX_PENDING)) {
       const afterMs = performance.now() - oldest.sentAt;
-      return Promise.resolve({ kind: 'silent', afterMs, message: `${this.pending.length} commands without a reply` });
+      return Promise.resolve({ kind: 'silent', afterMs, message: `${count} commands without a reply` });
     }
-    if (noReplyCommand) this.outbox += encode(SKIP_REPLY) + encode(noReplyCommand);
+    if (noReplyCommand) this.outbox.push(SKIP_REPLY, noReplyCommand);
     return new Promise((settle) => this.enqueue(args, settle, timeoutMs));
   }
 
   /** Closes the connection. Pending commands get the outcome `refused`. */
   close(): void {
     this.finish({ kind: 'refused', message: 'the connection was closed locally' });
+  }
+
+  private closeWhenIdle(afterMs: number): void {
+    this.socket.setTimeout(afterMs).on('timeout', () => {
+      if (this.pending.length > 0) this.end({ kind: 'silent', afterMs });
+    });
   }
 
   private authenticate(): void {
@@ -172,16 +202,16 @@ export class Connection {
     this.settleReady(outcome);
   }
 
-  private enqueue(args: readonly string[], settle?: Settle, timeoutMs?: number): void {
+  private enqueue(args: readonly Argument[], settle?: Settle, timeoutMs?: number): void {
     const sentAt = performance.now();
-    const confirmations = CONFIRMATIONS.includes((args[0] ?? '').toLowerCase()) ? args.length - 1 : 0;
+    const confirmations = CONFIRMATIONS.includes(String(args[0]).toLowerCase()) ? args.length - 1 : 0;
     const entry: Pending = { settle, sentAt, confirmations };
     if (timeoutMs !== undefined) {
       const late = () => conclude(entry, { kind: 'silent', afterMs: performance.now() - sentAt });
       entry.timer = new Timer(timeoutMs, late);
     }
     this.pending.push(entry);
-    this.outbox += encode(args);
+    this.outbox.push(args);
     if (this.flushing) return;
     // Send all commands of this tick in one write.
     this.flushing = true;
@@ -192,9 +222,10 @@ export class Connection {
   }
 
   private flush(): void {
-    if (this.ended || this.held || this.outbox === '') return;
-    this.socket.write(this.outbox);
-    this.outbox = '';
+    if (this.ended || this.held || this.outbox.length === 0) return;
+    const { outbox } = this;
+    this.socket.write(outbox.every(isText) ? outbox.map(encode).join('') : encodeCommands(outbox));
+    this.outbox = [];
   }
 
   private take(chunk: Buffer): void {
@@ -210,7 +241,7 @@ export class Connection {
   private receive(reply: Reply, push: boolean): void {
     if (this.ended) return;
     const kind = isList(reply) ? reply[0] : undefined;
-    const [oldest] = this.pending;
+    const oldest = this.pending[this.replied];
     // In RESP3, a subscription's confirmation is a push, and there is no other reply.
     if (oldest && oldest.confirmations > 0 && CONFIRMATIONS.includes(String(kind))) {
       this.subscribed = true;
@@ -221,8 +252,11 @@ export class Connection {
       return;
     }
     const outcome = outcomeOf(reply);
-    const asked = this.pending.shift();
-    if (asked) conclude(asked, outcome);
+    if (oldest && 2 * ++this.replied >= this.pending.length) {
+      this.pending.splice(0, this.replied);
+      this.replied = 0;
+    }
+    if (oldest) conclude(oldest, outcome);
     // A server can send an error without a command, for example when it has reached `maxclients`.
     else if (outcome.kind !== 'reply') this.end(outcome);
     else this.end({ kind: 'refused', message: 'malformed reply: it arrived while no command was pending' });
@@ -247,7 +281,7 @@ export class Connection {
     this.ended = outcome;
     this.connectTimer?.stop();
     this.socket.destroy();
-    this.outbox = '';
+    this.outbox = [];
     for (const entry of this.pending.splice(0)) conclude(entry, outcome);
     this.settleReady(outcome);
     this.settleClosed(outcome);
@@ -268,6 +302,10 @@ export async function ask(
   return outcome;
 }
 
+function isText(command: readonly Argument[]): command is readonly string[] {
+  return command.every((argument) => typeof argument === 'string');
+}
+
 function conclude(entry: Pending, outcome: Outcome): void {
   const { settle, timer } = entry;
   entry.settle = undefined;
@@ -279,8 +317,4 @@ function conclude(entry: Pending, outcome: Outcome): void {
 function outcomeOf(reply: Reply): Outcome {
   if (typeof reply !== 'object' || reply === null || isList(reply)) return { kind: 'reply', reply };
   return { kind: kindOfError(reply.error), message: reply.error };
-}
-
-export function encode(args: readonly string[]): string {
-  return `*${args.length}\r\n${args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('')}`;
 }

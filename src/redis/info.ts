@@ -125,3 +125,29 @@ export function canResume(info: Info, position: ReplicationPosition): boolean {
     position.offset <= Number(info.get('master_repl_offset'))
   );
 }
+
+/** Parses a reply to INFO, and adds the field `modules`: the names of all modules, separated by commas. */
+export function infoIn(text: string): Info {
+  // INFO repeats the field `module` for each module, and `parseInfo` keeps only the last of them.
+  const modules = [...text.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([, name]) => name);
+  return new Map([...parseInfo(text), ['modules', modules.join(',')]]);
+}
+
+/** The number of keys in each database that has any. On a replica this includes keys whose TTL has passed. */
+export function keyCounts(info: Info): Map<number, number> {
+  const counts = new Map<number, number>();
+  for (const [name, value] of info) {
+    const keys = Number(/^keys=(\d+)/.exec(value)?.[1]);
+    if (/^db\d+$/.test(name) && keys > 0) counts.set(Number(name.slice(2)), keys);
+  }
+  return counts;
+}
+
+export function totalKeys(info: Info): number {
+  return [...keyCounts(info).values()].reduce((sum, keys) => sum + keys, 0);
+}
+
+/** Returns the end of a server's replication stream, from its `INFO replication`. */
+export function positionIn(info: Info): ReplicationPosition {
+  return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
+}

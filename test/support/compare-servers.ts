@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { keyCounts, queryInfo } from '../../src/programs/replication/query.js';
-import { encodeCommands } from '../../src/programs/replication/resp.js';
+import { queryInfo } from '../../src/redis/client.js';
+import { encodeCommands } from '../../src/redis/encode.js';
 import { dial, type Endpoint } from '../../src/redis/endpoint.js';
+import { keyCounts } from '../../src/redis/info.js';
 import type { Reply } from '../../src/redis/outcome.js';
 import { LIMITS, Parser } from '../../src/redis/parser.js';
 

@@ -1,9 +1,9 @@
 import { randomInt } from 'node:crypto';
+import { queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info } from '../../redis/info.js';
+import { type Info, keyCounts, positionIn, totalKeys } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
-import { keyCounts, queryInfo, totalKeys } from '../replication/query.js';
 import { SourceLink } from '../replication/source-link.js';
 import { scannedDump } from './scanned-dump.js';
 import type { BackupSource } from './source.js';
@@ -34,7 +34,7 @@ export async function serverToDump(source: BackupSource): Promise<{ server: Endp
 async function openDump(source: BackupSource): Promise<Dump> {
   const { server, isLinked } = await serverToDump(source);
   const info = await queryInfo(server);
-  const position = { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
+  const position = positionIn(info);
   if (!isLinked) {
     const content = scannedDump(server, info);
     // INFO also counts expired keys, which the scan leaves out.

@@ -6,8 +6,10 @@
 //   node backup.cjs restore          Restores a backup into the receiving topology, and promotes it.
 //   node backup.cjs archive          Uploads all writes until the pod is terminated.
 //   node backup.cjs archive-status   Logs the state of the archiver in this container.
+
 import { existsSync, writeFileSync } from 'node:fs';
 import { type BackupEvent, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { feederOptions } from '../replication/feeder-settings.js';
 import { createLogger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
@@ -17,7 +19,6 @@ import { replicaDumps, serverToDump } from './dump.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/scratch-server.js';
-import { restoreSettings } from './restore/settings.js';
 import { testLatest, testRestore } from './restore-test.js';
 import { readRetention, readSelector, readSource, readStore } from './settings.js';
 import { activeIncarnation } from './source.js';
@@ -77,7 +78,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
       selector: readSelector(read),
       ownRoot: read.has('OWN_FOLDER') ? readStore(read, 'OWN_FOLDER') : undefined,
       replace: read.has(REPLACE_VARIABLE) ? JSON.parse(read.text(REPLACE_VARIABLE)) : undefined,
-      job: restoreSettings(read),
+      job: { ...feederOptions(read), allowFunctions: read.optional('ALLOW_FUNCTIONS') === 'yes' },
     }));
     const onProgress = (message: string) => log({ event: 'progress', message });
     const find = async () => {

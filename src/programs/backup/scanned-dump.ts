@@ -1,10 +1,10 @@
 // A replica refuses PSYNC while its own replication link is down. Its data does not change in that state, so reading it
 // key by key gives a consistent dump too. This is how a site is backed up that may hold the only copy.
 
+import { queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info } from '../../redis/info.js';
+import { type Info, keyCounts, totalKeys } from '../../redis/info.js';
 import { ByteClient, type Bytes, bufferOf } from '../mover/byte-client.js';
-import { keyCounts, queryInfo, totalKeys } from '../replication/query.js';
 import { crc64 } from '../replication/rdb/crc64.js';
 import { CHECKSUM_BYTES, encodeLength, encodeTime, OPCODE } from '../replication/rdb/format.js';
 

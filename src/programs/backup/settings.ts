@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
+import { tlsIn } from '../replication/feeder-settings.js';
 import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js';
 import { RcloneStore } from './rclone-store.js';
 import { SentinelSource } from './source.js';
@@ -34,8 +34,7 @@ export function readSource(read: EnvironmentReader): SentinelSource {
   const passwordFile = read.passwordFile('BACKUP_PASSWORD_FILE');
   const tlsDir = read.optional('TLS_DIR');
   const hasClientCertificate = read.optional('TLS_CLIENT') === 'yes';
-  const tlsFile = (name: string) => readFileSync(`${tlsDir}/${name}`, 'utf8');
-  const clientCertificate = () => hasClientCertificate && { cert: tlsFile('tls.crt'), key: tlsFile('tls.key') };
+
   return new SentinelSource({
     masterName: read.text('MASTER_NAME'),
     sentinels: read.addresses('SENTINELS'),
@@ -43,7 +42,7 @@ export function readSource(read: EnvironmentReader): SentinelSource {
     standbyServers: read.has('STANDBY_SERVERS') ? read.addresses('STANDBY_SERVERS') : undefined,
     login: () => ({
       ...(passwordFile !== undefined && { user: BACKUP_USER, password: readPasswordFile(passwordFile) }),
-      tls: tlsDir === undefined ? undefined : { ca: tlsFile('ca.crt'), ...clientCertificate() },
+      tls: tlsIn(tlsDir, hasClientCertificate),
     }),
   });
 }

@@ -1,12 +1,12 @@
 import { request as httpRequest } from 'node:http';
 import { hasReadOnlyData, INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
 import type { Address } from '../../redis/address.js';
+import { queryInfo } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
 import { replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
-import { queryInfo } from '../replication/query.js';
 import { sendRequest } from '../runtime/http.js';
 import { leadingStatus } from '../runtime/leading-status.js';
 import { textOf } from './store.js';

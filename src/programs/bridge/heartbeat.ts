@@ -2,8 +2,8 @@
 // site has merely restarted, or was restored from old files. Replication IDs cannot show that, because they change in
 // both cases.
 import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, lastSecond, type SiteHeartbeat } from '../../contract/site.js';
-import { infoIn } from '../replication/query.js';
-import type { PolledConnection } from './polled-connection.js';
+import type { PolledConnection } from '../../redis/client.js';
+import { infoIn } from '../../redis/info.js';
 
 /**
  * The maximum length of the heartbeat list, which holds the latest heartbeat for each replication ID. Each failover or

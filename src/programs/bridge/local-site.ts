@@ -1,12 +1,12 @@
 import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
 import type { SiteStatus } from '../../contract/site.js';
+import { PolledConnection } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
+import { infoIn } from '../../redis/info.js';
 import { within } from '../../redis/timer.js';
-import { infoIn } from '../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
 import type { SiteChange } from './decide/routine.js';
 import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
-import { PolledConnection } from './polled-connection.js';
 import { type SiteReplies, storingAgent, summarize } from './summary.js';
 
 /** The timeout for a reply from an agent or a server. A pod that is down delays each poll of the site by this long. */

@@ -5,7 +5,7 @@
 
 import type { BridgeCommand, BridgeEvent } from '../../contract/site.js';
 import { sendCommand, serveCommands } from '../runtime/command-socket.js';
-import { jsonReply, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
+import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { Bridge } from './bridge.js';
 import { metricsOf } from './metrics.js';
@@ -27,14 +27,7 @@ async function run(settings: BridgeSettings): Promise<void> {
     }
     report({ event: 'progress', message: await bridge.submit(command, report) });
   });
-  await serveHttp({
-    port: settings.port,
-    get: {
-      '/livez': () => probeReply(),
-      '/status': () => jsonReply(bridge.status),
-      '/metrics': () => metricsReply(metricsOf(bridge.status)),
-    },
-  });
+  await serveStatus(settings.port, () => bridge.status, metricsOf);
   // Every change of a site is a single request to an agent, so the bridge can safely exit at any time.
   process.once('SIGTERM', () => process.exit(0));
   await bridge.run();

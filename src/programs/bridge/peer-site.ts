@@ -1,9 +1,9 @@
 import { checkVersion } from '../../contract/log.js';
 import { CLAIM_COMMAND, SITE_COMMAND, SITE_STATUS_VERSION, type SiteStatus } from '../../contract/site.js';
 import type { WriterClaim } from '../../contract/writer.js';
+import { CommandFailed, PolledConnection } from '../../redis/client.js';
 import { ask } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import { CommandFailed, PolledConnection } from './polled-connection.js';
 
 /**
  * The timeout for a status request to the other site's bridge. That bridge needs an extra second to reply if one of its

@@ -1,9 +1,9 @@
 import type { SiteStatus } from '../../contract/site.js';
+import { query, queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { engineOf, sameDialect } from '../replication/engine.js';
 import { FeedServer, type FeedServerOptions } from '../replication/feed-server.js';
 import { checkCapacity } from '../replication/preflight.js';
-import { query, queryInfo } from '../replication/query.js';
 import type { ReceivingTopology } from '../replication/receiving-topology.js';
 import { SourceLink } from '../replication/source-link.js';
 import { StreamMirror } from '../replication/stream-mirror.js';

@@ -7,10 +7,9 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import { compareWriters, type WriterRecord } from '../../contract/writer.js';
-import type { Info } from '../../redis/info.js';
+import { type Info, keyCounts, positionIn, totalKeys } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
-import { keyCounts, totalKeys } from '../replication/query.js';
 
 /** The replies of a site's agents and servers, by ordinal. Undefined stands for no reply. */
 export interface SiteReplies {
@@ -105,8 +104,7 @@ function positionOf(info: Info | undefined): SitePosition | undefined {
   if (!isMaster && info.get('repl_backlog_active') !== '1') return undefined;
   const promotionOffset = Number(info.get('second_repl_offset'));
   return {
-    replicationId: info.get('master_replid') ?? '',
-    offset: Number(info.get('master_repl_offset')),
+    ...positionIn(info),
     ...(promotionOffset > 0 && {
       previous: { replicationId: info.get('master_replid2') ?? '', offset: promotionOffset - 1 },
     }),

@@ -1,4 +1,5 @@
-import { queryInfo, totalKeys } from '../replication/query.js';
+import { queryInfo } from '../../redis/client.js';
+import { totalKeys } from '../../redis/info.js';
 import type { ReplaceOptions } from '../replication/replace-data.js';
 import { deferred } from '../runtime/deferred.js';
 import { Task } from '../runtime/task.js';

@@ -1,9 +1,11 @@
+import { RedisClient } from '../../redis/client.js';
+import { Connection, type ConnectionOptions } from '../../redis/connection.js';
+import type { Argument } from '../../redis/encode.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import { type Info, parseInfo } from '../../redis/info.js';
-import { isList, type Reply } from '../../redis/outcome.js';
-import type { Argument } from '../replication/resp.js';
+import { keyCounts } from '../../redis/info.js';
+import { describe, type Failure, type Reply } from '../../redis/outcome.js';
+import { LIMITS } from '../../redis/parser.js';
 import { MARKER_KEY } from './marker.js';
-import { errorIn, Pipe, type PipeOptions } from './pipe.js';
 
 /** Binary data as a string with one character for each byte, so that it can be compared and kept in a Set. */
 export type Bytes = string;
@@ -17,36 +19,32 @@ export class ServerError extends Error {}
 
 const SCAN_COUNT = 500;
 
-/** A Redis client for binary keys and values. Commands are pipelined if the caller sends several without waiting. */
-export class ByteClient {
-  private readonly pipe: Pipe;
-  private readonly waiting = new Set<(reason: Error) => void>();
-  private failure?: Error;
+/** The timeout for a reply. The value is high because the server may be serializing a large value. */
+const REPLY_TIMEOUT_MS = 20_000;
 
-  constructor(endpoint: Endpoint, onMessage?: PipeOptions['onMessage']) {
-    this.pipe = new Pipe(endpoint, (reason) => this.close(reason), { onMessage });
-  }
+/**
+ * The parser's limits for replies that can hold a whole value. A reply becomes a string, and 500 MiB is about the
+ * longest string that Node.js supports.
+ */
+const BINARY_LIMITS = { ...LIMITS, replyBytes: 500 * 1024 * 1024 };
 
-  /**
-   * Sends a command and returns the reply, whose strings are `Bytes`. Throws a `ServerError` for an error reply. If the
-   * connection has closed, throws the error that closed it.
-   */
-  ask<T extends Reply = Reply>(...command: Argument[]): Promise<T> {
-    return this.send(command) as Promise<T>;
-  }
+/**
+ * A Redis client for binary keys and values: the strings in its replies are `Bytes`. An error reply throws a
+ * `ServerError`. Commands are pipelined if the caller sends several without waiting.
+ */
+export class ByteClient extends RedisClient {
+  private closeReason?: Error;
 
-  /** Like `ask()`, for commands that have more arguments than a function call can take. */
-  send(command: readonly Argument[]): Promise<Reply> {
-    if (this.failure) return Promise.reject(this.failure);
-    return new Promise((resolve, reject) => {
-      this.waiting.add(reject);
-      this.pipe.send(command, (reply) => {
-        this.waiting.delete(reject);
-        const error = isList(reply) ? undefined : errorIn(reply);
-        if (error === undefined) resolve(reply);
-        else reject(new ServerError(`${command[0]} failed: ${error}`));
-      });
-    });
+  /** @param onMessage receives the published messages on a connection that only subscribes */
+  constructor(endpoint: Endpoint, onMessage?: (channel: string, message: Reply) => void) {
+    const options: ConnectionOptions = {
+      encoding: 'latin1',
+      limits: BINARY_LIMITS,
+      maxPending: Number.POSITIVE_INFINITY,
+      idleTimeoutMs: REPLY_TIMEOUT_MS,
+      onPush: (push) => onMessage?.(String(push.at(-2)), push.at(-1) ?? null),
+    };
+    super(Connection.open({ ...endpoint, connectTimeoutMs: REPLY_TIMEOUT_MS }, options));
   }
 
   /**
@@ -54,7 +52,7 @@ export class ByteClient {
    * watched key has changed.
    */
   async tryTransaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[] | null> {
-    const replies = await Promise.all([['MULTI'], ...commands, ['EXEC']].map((command) => this.send(command)));
+    const replies = await Promise.all([['MULTI'], ...commands, ['EXEC']].map((command) => this.execute(command)));
     return replies.at(-1) as readonly Reply[] | null;
   }
 
@@ -66,14 +64,9 @@ export class ByteClient {
     return replies;
   }
 
-  async info(section: string): Promise<Info> {
-    return parseInfo(await this.ask<string>('INFO', section));
-  }
-
   /** Returns the number of keys in each database that is not empty. */
   async databases(): Promise<Map<number, number>> {
-    const lines = (await this.ask<string>('INFO', 'keyspace')).matchAll(/^db(\d+):keys=(\d+)/gm);
-    return new Map([...lines].map(([, database, keys]) => [Number(database), Number(keys)]));
+    return keyCounts(await this.info('keyspace'));
   }
 
   async select(database: number): Promise<void> {
@@ -98,10 +91,26 @@ export class ByteClient {
     return keys.filter((_, index) => counts[index] === 0);
   }
 
-  close(reason = new Error('The mover closed the connection.')): void {
-    this.failure ??= reason;
-    this.pipe.close();
-    for (const reject of this.waiting) reject(reason);
-    this.waiting.clear();
+  /** Closes the connection. Pending and later commands throw `reason`, unless the connection had already failed. */
+  override close(reason = new Error('The mover closed the connection.')): void {
+    if (this.connection.state !== 'closed') this.closeReason = reason;
+    super.close();
   }
+
+  protected override errorFor(failure: Failure, [name]: readonly Argument[]): Error {
+    // A rejected login is an error reply too, but it must not count as the refusal of a command.
+    if (failure !== this.connection.failure) return new ServerError(`${name} failed: ${describe(failure)}`);
+    return this.closeReason ?? new Error(`${this.address}: ${describe(failure)}`);
+  }
+}
+
+/** Returns the text of an error reply, or of the first error inside an array. */
+export function errorIn(reply: Reply): string | undefined {
+  if (typeof reply !== 'object' || reply === null) return undefined;
+  if ('error' in reply) return reply.error;
+  for (const one of reply) {
+    const error = errorIn(one);
+    if (error !== undefined) return error;
+  }
+  return undefined;
 }

@@ -1,7 +1,7 @@
+import { query, queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info } from '../../redis/info.js';
+import { type Info, keyCounts } from '../../redis/info.js';
 import { checkCapacity, dataMemory, memoryProblem } from '../replication/preflight.js';
-import { keyCounts, query, queryInfo } from '../replication/query.js';
 import type { Roles } from './roles.js';
 
 /**

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRelaySource } from '../../contract/relay.js';
+import { clientsIn, type ListedClient } from '../../redis/client-list.js';
 import { USER_PREFIX } from '../../redis/internal-users.js';
 import { isList } from '../../redis/outcome.js';
 import { nullIfUnavailable } from './refusal.js';
@@ -17,9 +18,6 @@ const INDIRECT_WRITES = ['exec', 'eval', 'evalsha', 'fcall'];
  */
 const MASTER_QUERY = /^sentinel(\|(get-master-addr-by-name|masters|sentinels|slaves))?$/;
 
-/** The fields of a line of `CLIENT LIST`. */
-type Client = ReadonlyMap<string, string>;
-
 /** Returns the IP addresses of the applications that are connected to a side's servers or Sentinels. */
 export async function clientAddresses(side: SideConnection): Promise<string[]> {
   const addresses = new Set<string>();
@@ -27,8 +25,8 @@ export async function clientAddresses(side: SideConnection): Promise<string[]> {
   const collect = async (server: ServerConnection): Promise<void> => {
     for (const client of (await listClients(server).catch(nullIfUnavailable)) ?? []) {
       // Sidecars such as exporters connect from the pods of the servers themselves.
-      ownAddresses.add(hostOf(client.get('laddr')));
-      (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.get('addr')));
+      ownAddresses.add(hostOf(client.field('laddr')));
+      (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.field('addr')));
     }
   };
   await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEachServer(sentinels, collect))]);
@@ -55,7 +53,7 @@ export function disconnectFrom(servers: readonly ServerConnection[]): Promise<vo
  */
 export async function disconnectWriters(side: SideConnection, signal: AbortSignal): Promise<void> {
   const deadline = performance.now() + SERVICE_DELAY_MS;
-  const repeat = async (server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> => {
+  const repeat = async (server: ServerConnection, isAffected: (client: ListedClient) => boolean): Promise<void> => {
     while (performance.now() < deadline) {
       await disconnect(server, (client) => !signal.aborted && isAffected(client));
       await sleep(DISCONNECT_INTERVAL_MS, undefined, { signal });
@@ -64,7 +62,7 @@ export async function disconnectWriters(side: SideConnection, signal: AbortSigna
   const atMaster = async (master: ServerConnection): Promise<void> => {
     const commands = await master.ask('ACL', 'CAT', 'write');
     const writes = new Set([...(isList(commands) ? commands.map(String) : []), ...INDIRECT_WRITES]);
-    await repeat(master, (client) => writes.has(client.get('cmd') ?? ''));
+    await repeat(master, (client) => writes.has(client.field('cmd')));
   };
   await Promise.allSettled([
     side.onMaster(atMaster),
@@ -72,29 +70,26 @@ export async function disconnectWriters(side: SideConnection, signal: AbortSigna
   ]);
 }
 
-function queriesMaster(client: Client): boolean {
-  return (client.get('flags') ?? '').includes('P') || MASTER_QUERY.test(client.get('cmd') ?? '');
+function queriesMaster(client: ListedClient): boolean {
+  return client.field('flags').includes('P') || MASTER_QUERY.test(client.field('cmd'));
 }
 
-async function disconnect(server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> {
+async function disconnect(server: ServerConnection, isAffected: (client: ListedClient) => boolean): Promise<void> {
   const clients = (await listClients(server)).filter((client) => !isInternal(client) && isAffected(client));
   // A client may have disconnected in the meantime.
-  await Promise.allSettled(clients.map((client) => server.ask('CLIENT', 'KILL', 'ID', client.get('id') ?? '')));
+  await Promise.allSettled(clients.map((client) => server.ask('CLIENT', 'KILL', 'ID', client.field('id'))));
 }
 
-async function listClients(server: ServerConnection): Promise<Client[]> {
-  const lines = String(await server.ask('CLIENT', 'LIST')).split('\n');
-  return lines
-    .filter((line) => line !== '')
-    .map((line) => new Map(line.split(' ').map((field) => field.split(/=(.*)/s, 2) as [string, string])));
+async function listClients(server: ServerConnection): Promise<ListedClient[]> {
+  return clientsIn(String(await server.ask('CLIENT', 'LIST')));
 }
 
 /** Whether a connection belongs to a server, a Sentinel or an agent, or uses an ACL user that a mover created. */
-function isInternal(client: Client): boolean {
+function isInternal(client: ListedClient): boolean {
   return (
-    /[MSO]/.test(client.get('flags') ?? '') ||
-    /^(sentinel|agent)-/.test(client.get('name') ?? '') ||
-    (client.get('user') ?? '').startsWith(USER_PREFIX)
+    /[MSO]/.test(client.field('flags')) ||
+    /^(sentinel|agent)-/.test(client.field('name')) ||
+    client.field('user').startsWith(USER_PREFIX)
   );
 }
 

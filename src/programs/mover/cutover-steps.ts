@@ -1,5 +1,5 @@
 import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
-import { query } from '../replication/query.js';
+import { query } from '../../redis/client.js';
 import type { Logger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type Task, withTimeout } from '../runtime/task.js';

@@ -1,5 +1,6 @@
 import { type Replacement, whyNotReplace } from '../../contract/replacement.js';
-import { queryInfo, totalKeys } from '../replication/query.js';
+import { queryInfo } from '../../redis/client.js';
+import { totalKeys } from '../../redis/info.js';
 import { SourceLink } from '../replication/source-link.js';
 import { MARKER_KEY } from './marker.js';
 import type { Roles } from './roles.js';

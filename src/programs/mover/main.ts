@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MoverEvent } from '../../contract/mover.js';
 import { sendCommand, serveCommands } from '../runtime/command-socket.js';
-import { jsonReply, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
+import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { commandHandler } from './command-handler.js';
 import { Mover } from './mover.js';
@@ -23,14 +23,7 @@ async function run(settings: MoverSettings): Promise<void> {
   const log = createLogger<MoverEvent>('mover');
   const mover = new Mover(settings.mover, log);
   await serveCommands(settings.socket, 'mover', commandHandler(mover, log));
-  await serveHttp({
-    port: settings.port,
-    get: {
-      '/livez': () => probeReply(),
-      '/status': () => jsonReply(mover.status),
-      '/metrics': () => metricsReply(metricsOf(mover.status)),
-    },
-  });
+  await serveStatus(settings.port, () => mover.status, metricsOf);
   process.once('SIGTERM', async () => {
     // An interrupted cutover can leave both sides read-only until the next pod runs.
     await mover.idle();

@@ -1,6 +1,6 @@
 import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
+import { queryInfo } from '../../redis/client.js';
 import { engineOf } from '../replication/engine.js';
-import { queryInfo } from '../replication/query.js';
 import type { Logger } from '../runtime/log.js';
 import { withTimeout } from '../runtime/task.js';
 import { assertCapacity } from './capacity.js';

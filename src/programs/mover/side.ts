@@ -1,11 +1,12 @@
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { isRelaySource } from '../../contract/relay.js';
 import type { Address } from '../../redis/address.js';
+import { RedisClient } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
-import { type Info, type ListedReplica, parseInfo, replicasIn } from '../../redis/info.js';
-import { describe, type Reply } from '../../redis/outcome.js';
+import { type ListedReplica, replicasIn } from '../../redis/info.js';
+import { describe } from '../../redis/outcome.js';
 import { sentinelPeers } from '../../redis/sentinel.js';
 
 type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
@@ -53,7 +54,7 @@ export class SideConnection {
     let failure = '';
     for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
       const found = await findMaster(discovery, this.sentinelTurn);
-      if (found instanceof Connection) return new ServerConnection(found);
+      if (found instanceof Connection) return new ServerConnection(found, REPLY_TIMEOUT_MS);
       failure = describe(found);
       this.sentinelTurn++;
     }
@@ -165,30 +166,9 @@ export async function onEachServer(
 }
 
 /** A connection to one server or Sentinel, for commands whose arguments and replies are text. */
-export class ServerConnection {
+export class ServerConnection extends RedisClient {
   static at(endpoint: Endpoint): ServerConnection {
-    return new ServerConnection(Connection.open(endpoint));
-  }
-
-  constructor(private readonly connection: Connection) {}
-
-  get endpoint(): Endpoint {
-    return this.connection.endpoint;
-  }
-
-  get address(): string {
-    return `${this.endpoint.host}:${this.endpoint.port}`;
-  }
-
-  /** Sends a command, and returns its reply. Throws if the server replies with an error, or does not reply in time. */
-  async ask(...command: string[]): Promise<Reply> {
-    const outcome = await this.connection.send(command, REPLY_TIMEOUT_MS);
-    if (outcome.kind === 'reply') return outcome.reply;
-    throw new Error(`${command.slice(0, 2).join(' ')} failed on ${this.address}: ${describe(outcome)}.`);
-  }
-
-  async info(section: string): Promise<Info> {
-    return parseInfo(String(await this.ask('INFO', section)));
+    return new ServerConnection(Connection.open(endpoint), REPLY_TIMEOUT_MS);
   }
 
   /**
@@ -198,9 +178,5 @@ export class ServerConnection {
   async isRelayed(): Promise<boolean> {
     const client = await this.ask('CLIENT', 'INFO').catch(() => '');
     return isRelaySource(/ addr=(\S+)/.exec(String(client))?.[1] ?? '');
-  }
-
-  close(): void {
-    this.connection.close();
   }
 }

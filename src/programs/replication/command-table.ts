@@ -1,5 +1,5 @@
+import { query } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import { query } from './query.js';
 
 /** The commands of a server, including those of its modules, in upper case. */
 export interface CommandTable {

@@ -67,7 +67,7 @@ function passwordOf(password: string | undefined, user: InternalUser | undefined
   return password !== undefined && user !== undefined ? derivedPassword(password, user) : password;
 }
 
-function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsConnectOptions | undefined {
+export function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsConnectOptions | undefined {
   if (dir === undefined) return undefined;
   const read = (name: string) => readFileSync(`${dir}/${name}`, 'utf8');
   return { ca: read('ca.crt'), ...(hasCertificate && { cert: read('tls.crt'), key: read('tls.key') }) };

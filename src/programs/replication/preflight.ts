@@ -1,7 +1,7 @@
+import { query, queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Info } from '../../redis/info.js';
 import { engineOf } from './engine.js';
-import { query, queryInfo } from './query.js';
 
 /** The resources that a data set needs on the target server. An undefined field is not checked. */
 export interface CapacityNeeds {

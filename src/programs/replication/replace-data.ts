@@ -2,9 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DATA_DIR } from '../../contract/paths.js';
 import { isRestoring, type KeptDump } from '../../contract/receiving.js';
 import { newDumpName } from '../../contract/replacement.js';
+import { query, queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
+import { totalKeys } from '../../redis/info.js';
 import { retry } from '../runtime/retry.js';
-import { query, queryInfo, totalKeys } from './query.js';
 import type { ReceivingTopology } from './receiving-topology.js';
 
 export interface ReplaceOptions {

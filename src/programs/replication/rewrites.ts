@@ -1,7 +1,7 @@
+import type { Argument } from '../../redis/encode.js';
 import type { RunningEngine } from './engine.js';
 import { PAYLOAD_FOOTER_BYTES, restoreCommands } from './rdb/to-commands.js';
 import { withFooter } from './rdb/value-commands.js';
-import type { Argument } from './resp.js';
 
 export interface RewriteContext {
   readonly target: RunningEngine;

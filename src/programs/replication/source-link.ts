@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
+import { encodeCommands } from '../../redis/encode.js';
 import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
 import type { ReplicationPosition } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { MalformedData } from './rdb/malformed.js';
-import { encodeCommands } from './resp.js';
 
 export interface SourceLinkOptions {
   /** Requests a partial resync from this position. The source may still reply with a full sync. */

@@ -1,7 +1,7 @@
+import { encodeCommands } from '../../redis/encode.js';
 import { type RunningEngine, Untranslatable } from './engine.js';
 import type { Frame } from './framer.js';
 import { quoteKey } from './rdb/refusals.js';
-import { encodeCommands } from './resp.js';
 import { REWRITES } from './rewrites.js';
 
 /**

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { queryInfo } from '../../redis/client.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info, ReplicationPosition } from '../../redis/info.js';
+import { type Info, keyCounts, type ReplicationPosition, totalKeys } from '../../redis/info.js';
 import { dataMemory, memoryProblem } from './preflight.js';
-import { keyCounts, queryInfo, totalKeys } from './query.js';
 import { LinkClosed } from './replica-link.js';
 
 /** The data that the servers of a receiving topology must hold. */

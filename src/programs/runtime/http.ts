@@ -113,3 +113,15 @@ export function sendRequest(request: ClientRequest, body?: string): Promise<Inco
     request.on('error', reject).on('response', resolve).end(body);
   });
 }
+
+/** Serves the liveness probe, the status and the metrics of a program. */
+export function serveStatus<Status>(port: number, status: () => Status, metricsOf: (status: Status) => string) {
+  return serveHttp({
+    port,
+    get: {
+      '/livez': () => probeReply(),
+      '/status': () => jsonReply(status()),
+      '/metrics': () => metricsReply(metricsOf(status())),
+    },
+  });
+}

@@ -58,7 +58,7 @@ export class ApplicationConnection implements CommandTarget {
     });
   }
 
-  async call(command: string, ...args: (string | number)[]): Promise<unknown> {
+  async ask(command: string, ...args: string[]): Promise<unknown> {
     try {
       if (this.redis.status === 'wait') await this.connect();
       return await this.redis.call(command, ...args);

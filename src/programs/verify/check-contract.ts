@@ -8,31 +8,31 @@ const VALUE = 'written by the verification';
 export async function ping({ client }: CheckContext): Promise<string> {
   // The first command also finds the master and connects, so time it separately.
   const connecting = Date.now();
-  await client.call('PING');
+  await client.ask('PING');
   const connected = Date.now();
-  const reply = await client.call('PING');
+  const reply = await client.ask('PING');
   expect('PING', reply, 'PONG');
   return `PONG in ${Date.now() - connected} ms (found and connected in ${connected - connecting} ms)`;
 }
 
 export async function getMissing({ client, keys }: CheckContext): Promise<string> {
-  expect('GET of a key that was never set', await client.call('GET', keys.name('missing')), null);
+  expect('GET of a key that was never set', await client.ask('GET', keys.name('missing')), null);
   return 'a missing key returns null';
 }
 
 /** Checks that a written value can be read back and has no expiry. */
 export async function setThenGet({ client, keys }: CheckContext): Promise<string> {
   const key = keys.toWrite(PURPOSE);
-  expect('SET', await client.call('SET', key, VALUE), 'OK');
-  expect('GET of the key just set', await client.call('GET', key), VALUE);
-  expect('TTL of a key set without expiry', await client.call('TTL', key), -1);
+  expect('SET', await client.ask('SET', key, VALUE), 'OK');
+  expect('GET of the key just set', await client.ask('GET', key), VALUE);
+  expect('TTL of a key set without expiry', await client.ask('TTL', key), -1);
   return 'GET returns the value, and the key has no TTL';
 }
 
 export async function delThenGet({ client, keys }: CheckContext): Promise<string> {
   const key = keys.toWrite(PURPOSE);
-  expect('DEL of the test key', await client.call('DEL', key), 1);
-  expect('GET of the key just deleted', await client.call('GET', key), null);
+  expect('DEL of the test key', await client.ask('DEL', key), 1);
+  expect('GET of the key just deleted', await client.ask('GET', key), null);
   return 'a deleted key returns null';
 }
 

@@ -4,11 +4,12 @@ import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { isRelaySource } from '../../contract/relay.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress, parseAddress } from '../../redis/address.js';
+import { clientsIn } from '../../redis/client-list.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { queryFullView } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
-import { CheckConnection, type CommandTarget, failure, withConnection } from './connection.js';
+import { type CommandTarget, connected, failure } from './connection.js';
 import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
@@ -30,7 +31,7 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
   await checkEach(
     fronts,
     (address) =>
-      withConnection(CheckConnection.to(address, login), async (sentinel) => {
+      connected(address, login, async (sentinel) => {
         const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
         if ('kind' in view) throw failure(view, sentinel.address);
         const direct = [
@@ -56,7 +57,7 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');
   if (!master) throw new Unknown('no Sentinel returns a master');
-  await withConnection(CheckConnection.to(master, settings), async (server) => {
+  await connected(master, settings, async (server) => {
     for (let read = 0; read < READS; read++) {
       const offset = Number((await replicationInfo(client)).get('master_repl_offset'));
       const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
@@ -79,8 +80,8 @@ export async function noBypass({ survey, settings }: CheckContext): Promise<stri
   await checkEach(
     knownServers(await survey()),
     (address) =>
-      withConnection(CheckConnection.to(address, settings), async (server) => {
-        const hosts = directClients(String(await server.call('CLIENT', 'LIST')));
+      connected(address, settings, async (server) => {
+        const hosts = directClients(String(await server.ask('CLIENT', 'LIST')));
         return hosts.length === 0 ? undefined : `${listed(hosts)} connected directly to ${server.address}`;
       }),
     {
@@ -93,23 +94,19 @@ export async function noBypass({ survey, settings }: CheckContext): Promise<stri
 
 /** Returns the IP addresses in the output of `CLIENT LIST` that belong neither to this pod nor to the topology. */
 function directClients(clientList: string): string[] {
-  const clients = clientList
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => Object.fromEntries(line.split(' ').map((field) => field.split('=', 2))))
-    .map(({ addr = '', name = '', flags = '', user = '', cmd = '' }) => ({
-      host: parseAddress(addr)?.host ?? addr,
-      // Replication links have the flag M or S. The client that runs CLIENT LIST is this Job.
-      isOwn:
-        /^(agent|sentinel)-/.test(name) ||
-        /[MS]/.test(flags) ||
-        ['mover', BACKUP_USER].includes(user) ||
-        cmd === 'client|list',
-    }));
+  const clients = clientsIn(clientList).map(({ host, field }) => ({
+    host,
+    // Replication links have the flag M or S. The client that runs CLIENT LIST is this Job.
+    isOwn:
+      /^(agent|sentinel)-/.test(field('name')) ||
+      /[MS]/.test(field('flags')) ||
+      ['mover', BACKUP_USER].includes(field('user')) ||
+      field('cmd') === 'client|list',
+  }));
   const own = new Set(['127.0.0.1', ...clients.filter(({ isOwn }) => isOwn).map(({ host }) => host)]);
   return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host) && !isRelaySource(host));
 }
 
 async function replicationInfo(connection: CommandTarget) {
-  return parseInfo(String(await connection.call('INFO', 'replication')));
+  return parseInfo(String(await connection.ask('INFO', 'replication')));
 }

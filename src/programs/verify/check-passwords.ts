@@ -1,8 +1,9 @@
 // Checks of authentication on every server and Sentinel.
+
 import { randomBytes } from 'node:crypto';
 import { type Address, formatAddress } from '../../redis/address.js';
 import type { CheckContext } from './check.js';
-import { CheckConnection, withConnection } from './connection.js';
+import { connected } from './connection.js';
 import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';
 
@@ -65,9 +66,7 @@ async function unexpectedReply(
   command: string[],
   expectedError?: string,
 ) {
-  const error = await withConnection(CheckConnection.to(address, { tls: settings.tls }), (one) =>
-    one.errorOf(...command),
-  );
+  const error = await connected(address, { tls: settings.tls }, (one) => one.errorOf(...command));
   const how = command[0] === 'AUTH' ? 'with a wrong password' : 'without a password';
   if (error === undefined) return expectedError && `${formatAddress(address)} accepts clients ${how}`;
   if (expectedError && error.startsWith(expectedError)) return undefined;

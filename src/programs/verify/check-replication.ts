@@ -3,7 +3,7 @@
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import type { CheckContext } from './check.js';
-import { CheckConnection, withConnection } from './connection.js';
+import { connected } from './connection.js';
 import { checkEach, Unhealthy } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
@@ -14,9 +14,9 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
   const { client, keys, settings } = context;
   const key = keys.toWrite('replication');
   const expected = settings.servers - 1;
-  await client.call('SET', key, VALUE);
+  await client.ask('SET', key, VALUE);
   const started = Date.now();
-  const confirmed = await client.call('WAIT', expected, WAIT_TIMEOUT_MS);
+  const confirmed = await client.ask('WAIT', String(expected), String(WAIT_TIMEOUT_MS));
   const milliseconds = Date.now() - started;
   if (Number(confirmed) !== expected) {
     throw new Unhealthy(
@@ -28,9 +28,7 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
   await checkEach(
     await replicas(context),
     async (address) => {
-      const value = await withConnection(CheckConnection.to(address, context.settings), (replica) =>
-        replica.call('GET', key),
-      );
+      const value = await connected(address, context.settings, (replica) => replica.ask('GET', key));
       return value === VALUE ? undefined : `${formatAddress(address)} has ${JSON.stringify(value)}`;
     },
     {
@@ -48,12 +46,12 @@ export async function readOnlyReplicas(context: CheckContext): Promise<string> {
   await checkEach(
     addresses,
     (address) =>
-      withConnection(CheckConnection.to(address, context.settings), async (replica) => {
+      connected(address, context.settings, async (replica) => {
         const error = await replica.errorOf('SET', key, VALUE);
         if (error?.startsWith('READONLY')) return undefined;
         if (error !== undefined) return `${replica.address} replied '${error}'`;
         // The key exists only on this replica, so deleting it on the master would not remove it.
-        await replica.call('DEL', key);
+        await replica.ask('DEL', key);
         return `${formatAddress(address)} accepted a write`;
       }),
     {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { POLL_INTERVAL_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
-import { CheckConnection, withConnection } from './connection.js';
+import { connected } from './connection.js';
 import { checkEach, listed, messageOf } from './finding.js';
 import type { ClientService, ProgramSettings } from './job-settings.js';
 
@@ -31,8 +31,8 @@ function problemOf({ address, target }: ClientService, settings: ProgramSettings
   // A certificate that the user supplies need not include the full names of these Services. The `certificates` check
   // verifies the names of the servers and Sentinels.
   const login = { user, password, tls: tls && { ...tls, checkServerIdentity: () => undefined } };
-  return withConnection(CheckConnection.to(address, login), async (connection) => {
-    const [role] = (await connection.call('ROLE')) as readonly unknown[];
+  return connected(address, login, async (connection) => {
+    const [role] = (await connection.ask('ROLE')) as readonly unknown[];
     const isRight = target === 'read' ? role === 'slave' || role === 'master' : role === target;
     return isRight ? undefined : `${connection.address} routes to a ${role}`;
   });

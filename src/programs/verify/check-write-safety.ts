@@ -1,6 +1,6 @@
 import { formatAddress } from '../../redis/address.js';
 import type { CheckContext } from './check.js';
-import { CheckConnection, withConnection } from './connection.js';
+import { connected } from './connection.js';
 import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';
 
@@ -14,8 +14,8 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
   await checkEach(
     knownServers(await survey()),
     (address) =>
-      withConnection(CheckConnection.to(address, settings), async (server) => {
-        const found = await Promise.all(expected.map(([name]) => server.call('CONFIG', 'GET', name)));
+      connected(address, settings, async (server) => {
+        const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));
         const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
         if (expected.every(([, value], i) => values[i] === value)) return undefined;
         return `${expected.map(([name], i) => `${name} ${values[i]}`).join(', ')} on ${formatAddress(address)}`;

@@ -1,6 +1,7 @@
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { type Address, formatAddress } from '../../redis/address.js';
-import { Connection as Client } from '../../redis/connection.js';
+import type { Address } from '../../redis/address.js';
+import { RedisClient } from '../../redis/client.js';
+import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
 
@@ -15,31 +16,16 @@ export interface CommandTarget {
    * @throws ReplyError if the reply is an error
    * @throws NoReply if there is no reply
    */
-  call(command: string, ...args: (string | number)[]): Promise<unknown>;
+  ask(command: string, ...args: string[]): Promise<unknown>;
   close(): void;
 }
 
 export type CheckLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
 /** A direct connection to one server or Sentinel. It has timeouts and never reconnects. */
-export class CheckConnection implements CommandTarget {
-  private constructor(
-    private readonly client: Client,
-    readonly address: string,
-  ) {}
-
-  /** Opens a connection. A failure to connect is reported by the first command. */
-  static to(address: Address, { user, password, tls }: CheckLogin = {}): CheckConnection {
-    const client = Client.open({ ...address, user, password, tls, connectTimeoutMs: OPERATION_TIMEOUT_MS });
-    return new CheckConnection(client, formatAddress(address));
-  }
-
-  send(args: readonly string[]): Promise<Outcome> {
-    return this.client.send(args, OPERATION_TIMEOUT_MS);
-  }
-
-  async call(command: string, ...args: (string | number)[]): Promise<Reply> {
-    return replyIn(await this.send([command, ...args.map(String)]), this.address);
+export class CheckConnection extends RedisClient implements CommandTarget {
+  protected override errorFor(outcome: Failure): Error {
+    return failure(outcome, this.address);
   }
 
   /** Sends a command that is expected to fail. Returns the error reply, or undefined if the command succeeded. */
@@ -47,12 +33,8 @@ export class CheckConnection implements CommandTarget {
     const outcome = await this.send(command);
     if (outcome.kind === 'reply') return undefined;
     const error = failure(outcome, this.address);
-    if (isReplyError(error)) return error.message;
+    if (error instanceof ReplyError) return error.message;
     throw error;
-  }
-
-  close(): void {
-    this.client.close();
   }
 }
 
@@ -81,6 +63,16 @@ export function noReplyMessage(reason?: string): string {
   return reason ?? `no reply within ${OPERATION_TIMEOUT_MS / 1000} s`;
 }
 
+/** Opens a connection for the duration of `use`. A failure to connect is reported by the first command. */
+export function connected<T>(
+  address: Address,
+  { user, password, tls }: CheckLogin,
+  use: (connection: CheckConnection) => Promise<T>,
+): Promise<T> {
+  const connection = Connection.open({ ...address, user, password, tls, connectTimeoutMs: OPERATION_TIMEOUT_MS });
+  return withConnection(new CheckConnection(connection, OPERATION_TIMEOUT_MS), use);
+}
+
 export async function withConnection<C extends CommandTarget, T>(
   connection: C,
   use: (connection: C) => Promise<T>,
@@ -90,8 +82,4 @@ export async function withConnection<C extends CommandTarget, T>(
   } finally {
     connection.close();
   }
-}
-
-export function isReplyError(error: unknown): error is ReplyError {
-  return error instanceof ReplyError;
 }

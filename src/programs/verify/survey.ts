@@ -3,7 +3,7 @@ import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { type FullSentinelView, queryFullView, reportedAddress, type SentinelPeer } from '../../redis/sentinel.js';
-import { CheckConnection, type CheckLogin, failure, replyIn, withConnection } from './connection.js';
+import { type CheckConnection, type CheckLogin, connected, failure, replyIn } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
@@ -108,7 +108,7 @@ async function observe<T>(
 ): Promise<Observed<T>> {
   const text = formatAddress(address);
   try {
-    return { address: text, view: await withConnection(CheckConnection.to(address, login), view) };
+    return { address: text, view: await connected(address, login, view) };
   } catch (error) {
     return { address: text, failure: messageOf(error).replace(`${text}: `, '') };
   }
@@ -137,7 +137,7 @@ export async function querySentinel(
 }
 
 async function queryServer(server: CheckConnection): Promise<SurveyedServer> {
-  const [role, info] = await Promise.all([server.call('ROLE'), server.call('INFO', 'replication')]);
+  const [role, info] = await Promise.all([server.ask('ROLE'), server.ask('INFO', 'replication')]);
   const [name, second, third, link] = role as [string, string, number, string];
   const isReplica = name === 'slave';
   const fields = parseInfo(String(info));

@@ -5,7 +5,7 @@ import { ApplicationConnection } from './application.js';
 import type { Check, CheckContext } from './check.js';
 import { clientServices } from './check-services.js';
 import { checksFor } from './checks.js';
-import { isReplyError, withConnection } from './connection.js';
+import { ReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
@@ -127,7 +127,7 @@ function verdictOf(error: unknown): Omit<CheckReport, 'name' | 'milliseconds'> {
   if (error instanceof Unhealthy) {
     return { verdict: 'unhealthy', found: error.found, expected: error.expected, fix: error.fix };
   }
-  if (!isReplyError(error)) return { verdict: 'unknown', found: messageOf(error) };
+  if (!(error instanceof ReplyError)) return { verdict: 'unknown', found: messageOf(error) };
   const found = `error reply '${error.message}'`;
   return { verdict: 'unhealthy', found, expected: 'no error', fix: "see the server's log for this error" };
 }
@@ -137,11 +137,11 @@ async function cleanUp({ client, keys, settings }: CheckContext): Promise<CheckR
   const left = keys.toDelete;
   if (left.length === 0) return undefined;
   try {
-    await client.call('DEL', ...left);
+    await client.ask('DEL', ...left);
   } catch {
     const report = await timedCheck('clean-up', async () => {
       try {
-        await withConnection(new ApplicationConnection(settings), (second) => second.call('DEL', ...left));
+        await withConnection(new ApplicationConnection(settings), (second) => second.ask('DEL', ...left));
         return 'deleted over a second connection';
       } catch (error) {
         throw new Unknown(`test keys may remain (${messageOf(error)}). Delete them with DEL ${left.join(' ')}`);

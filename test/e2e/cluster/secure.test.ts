@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { exporterTarget } from '../../../src/constructs/metrics/exporter-container.js';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { EXPORTER_PORT } from '../../../src/contract/ports.js';
-import { encode } from '../../../src/redis/connection.js';
+import { encode } from '../../../src/redis/encode.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';

@@ -24,7 +24,7 @@ import { readChecksums, recordChecksums } from '../../../src/programs/agent/obse
 import { noteSnapshot } from '../../../src/programs/agent/observe/restart-note.js';
 import { planSalvage } from '../../../src/programs/agent/observe/salvage-plan.js';
 import { DataDirectory } from '../../../src/programs/agent/observe/volume.js';
-import { encode } from '../../../src/redis/connection.js';
+import { encode } from '../../../src/redis/encode.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';
 import { until } from '../../support/agent/wait.js';
 

@@ -10,8 +10,8 @@ import { dayOf, nameOf } from '../../../src/programs/backup/archive/segments.js'
 import { readIncarnation } from '../../../src/programs/backup/catalog.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';
-import { query } from '../../../src/programs/replication/query.js';
-import { encodeCommands } from '../../../src/programs/replication/resp.js';
+import { query } from '../../../src/redis/client.js';
+import { encodeCommands } from '../../../src/redis/encode.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import { removeFolder } from '../../support/remove-folder.js';

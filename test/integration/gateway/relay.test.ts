@@ -3,7 +3,8 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
-import { Connection, encode } from '../../../src/redis/connection.js';
+import { Connection } from '../../../src/redis/connection.js';
+import { encode } from '../../../src/redis/encode.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import {

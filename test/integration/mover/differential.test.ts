@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { engineOf } from '../../../src/programs/replication/engine.js';
-import { queryInfo } from '../../../src/programs/replication/query.js';
+import { queryInfo } from '../../../src/redis/client.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
 import { Workload } from '../../support/workload.js';
 import { Link } from './support/link.js';

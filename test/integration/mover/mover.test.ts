@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
-import { query } from '../../../src/programs/replication/query.js';
+import { query } from '../../../src/redis/client.js';
 import { differences } from '../../support/compare-servers.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { SECRET, SHOP, TOPOLOGY, USERS } from '../topology/support/users.js';

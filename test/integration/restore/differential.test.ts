@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { findBackup } from '../../../src/programs/backup/find.js';
-import { queryInfo } from '../../../src/programs/replication/query.js';
+import { queryInfo } from '../../../src/redis/client.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
 import { Workload, type WorkloadOptions } from '../../support/workload.js';
 import { pastSecond, replicated, startArchive, until } from '../backup/archive-support.js';

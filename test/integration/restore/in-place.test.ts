@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
-import { encodeCommands } from '../../../src/programs/replication/resp.js';
+import { encodeCommands } from '../../../src/redis/encode.js';
 import { incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { crashAll } from '../topology/support/all-stopped.js';
 import { backedUpRehearsal } from '../topology/support/backed-up.js';

@@ -4,8 +4,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import { readHeartbeats, writeHeartbeat } from '../../../src/programs/bridge/heartbeat.js';
-import { PolledConnection } from '../../../src/programs/bridge/polled-connection.js';
-import { encodeCommands } from '../../../src/programs/replication/resp.js';
+import { PolledConnection } from '../../../src/redis/client.js';
+import { encodeCommands } from '../../../src/redis/encode.js';
 import { differences } from '../../support/compare-servers.js';
 import {
   backupOf,

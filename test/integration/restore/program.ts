@@ -44,7 +44,7 @@ export async function runBackupProgram(
     FEED_PORT: `${await freePort()}`,
     TOPOLOGY_SERVERS: addresses(endpoints.servers, endpoints.redisPort),
     ...(password !== undefined && { TOPOLOGY_PASSWORD_FILE: file('password', password) }),
-    ...(tls && { TOPOLOGY_TLS_DIR: folder }),
+    ...(tls && { TOPOLOGY_TLS_DIR: folder, TOPOLOGY_TLS_CLIENT: 'yes' }),
     ...variables,
   };
   try {

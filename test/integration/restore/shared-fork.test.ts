@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { type Loadable, loadBackup } from '../../../src/programs/backup/restore/load.js';
 import { FeedServer } from '../../../src/programs/replication/feed-server.js';
-import { queryInfo } from '../../../src/programs/replication/query.js';
+import { queryInfo } from '../../../src/redis/client.js';
 import { backupOf, DEFAULT_PROGRAM, startServer, withSegment } from './support.js';
 
 const NO_DELAY = ['repl-diskless-sync-delay', '0'];

@@ -6,8 +6,9 @@ import { onTestFinished } from 'vitest';
 import type { Loadable } from '../../../src/programs/backup/restore/load.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import { engineOf, isAtLeast, type RunningEngine, releaseOf } from '../../../src/programs/replication/engine.js';
-import { queryInfo, totalKeys } from '../../../src/programs/replication/query.js';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
+import { queryInfo } from '../../../src/redis/client.js';
+import { totalKeys } from '../../../src/redis/info.js';
 import { PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';
 
 export const DEFAULT_PROGRAM = PROGRAMS[0] as Program;

@@ -4,8 +4,8 @@ import { commandTable } from '../../../src/programs/replication/command-table.js
 import { emptyDump, FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
 import { convertDump } from '../../../src/programs/replication/rdb/convert.js';
 import { dumpToCommands } from '../../../src/programs/replication/rdb/to-commands.js';
-import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { verifyCopy } from '../../../src/programs/replication/verify-copy.js';
+import { encodeCommands } from '../../../src/redis/encode.js';
 import { differences } from '../../support/compare-servers.js';
 import { fillWithAll } from '../mover/support/contents.js';
 import { type PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { takeBackup } from '../../../src/programs/backup/take.js';
-import { query } from '../../../src/programs/replication/query.js';
+import { query } from '../../../src/redis/client.js';
 import { until } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';
 import { restored } from '../backup/servers.js';

@@ -11,11 +11,11 @@ import { LiveTopology, until } from './live-topology.js';
 /** Creates a context whose client returns the given replies to each command in order, and then repeats the last one. */
 function context(answers: Record<string, unknown[]>, more: Partial<CheckContext> = {}): CheckContext {
   const left = structuredClone(answers);
-  const call = async (command: string) => {
+  const ask = async (command: string) => {
     const replies = left[command] ?? [];
     return replies.length > 1 ? replies.shift() : replies[0];
   };
-  return { keys: new TestKeys(), client: { call }, ...more } as unknown as CheckContext;
+  return { keys: new TestKeys(), client: { ask }, ...more } as unknown as CheckContext;
 }
 
 const VALUE = 'written by the verification';

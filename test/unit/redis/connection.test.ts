@@ -380,3 +380,13 @@ function certificate(): { key: string; cert: string } {
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(5);
 }
+
+test('the idle timeout closes a connection only while a command is pending', async () => {
+  const { endpoint } = await serve(() => undefined);
+  const connection = open(endpoint, { idleTimeoutMs: 20 });
+  await connection.ready;
+  await sleep(60);
+  expect(connection.state).toBe('ready');
+  expect(await connection.send(['PING'])).toEqual({ kind: 'silent', afterMs: 20 });
+  expect(connection.state).toBe('closed');
+});

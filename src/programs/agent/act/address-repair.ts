@@ -110,9 +110,6 @@ export class AddressRepair {
 }
 
 /** Sends a command and returns the reply, or undefined if the command failed or timed out. */
-function send(link: Link | undefined, ...command: string[]): Promise<Reply | undefined> {
-  return new Promise((resolve) => {
-    if (!link) resolve(undefined);
-    link?.ask(command, (outcome) => resolve(outcome.kind === 'reply' ? outcome.reply : undefined), REPLY_TIMEOUT_MS);
-  });
+async function send(link: Link | undefined, ...command: string[]): Promise<Reply | undefined> {
+  return link?.replyTo(command, REPLY_TIMEOUT_MS);
 }

@@ -11,7 +11,7 @@ import { type AgentEvent, event } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import type { SentinelCertificate } from '../decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
-import { AGENT_LIMITS, type Link } from '../observe/link.js';
+import { AGENT_LIMITS } from '../observe/link.js';
 import { announcedCertificate, runningCertificate, type SocketTransport } from '../observe/transport.js';
 import { certificateFiles } from '../render/directives.js';
 import { certificateIdIn, certificateRequirements, readCertificate, type TlsStore } from '../tls/tls-store.js';
@@ -156,7 +156,7 @@ export class CertificateRenewal implements RenewalHost {
   private async askServer(): Promise<string | undefined> {
     const { plan } = this.context;
     const link = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
-    const result = link && (await outcome(link, ['CONFIG', 'GET', 'tls-cert-file']));
+    const result = link && (await link.request(['CONFIG', 'GET', 'tls-cert-file'], REQUEST_TIMEOUT_MS));
     return result?.kind === 'reply' && isList(result.reply) ? certificateIdIn(String(result.reply[1])) : undefined;
   }
 
@@ -175,8 +175,8 @@ export class CertificateRenewal implements RenewalHost {
     const link = this.transport.sentinels.link(address);
     if (!link) return { address, healthy: false, away: true };
     const [master, clients] = await Promise.all([
-      outcome(link, ['SENTINEL', 'MASTER', this.context.settings.masterName]),
-      outcome(link, ['CLIENT', 'LIST']),
+      link.request(['SENTINEL', 'MASTER', this.context.settings.masterName], REQUEST_TIMEOUT_MS),
+      link.request(['CLIENT', 'LIST'], REQUEST_TIMEOUT_MS),
     ]);
     if (master.kind === 'untrusted') return { address, healthy: false, untrusted: true };
     if (master.kind !== 'reply') return { address, healthy: false, away: true };
@@ -194,8 +194,4 @@ export class CertificateRenewal implements RenewalHost {
       })
       .join(' ');
   }
-}
-
-function outcome(link: Link, command: readonly string[]): Promise<Outcome> {
-  return new Promise((resolve) => link.ask(command, resolve, REQUEST_TIMEOUT_MS));
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { blockedSentinels } from '../../../redis/client-list.js';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
@@ -10,7 +11,6 @@ import type { OrderResults } from '../drive/results.js';
 import { Link } from '../observe/link.js';
 import { type Mark, markCommands } from '../observe/marks.js';
 import { type ServerConnections, serverLink } from '../observe/transport.js';
-import { blockedSentinels } from './blocked-clients.js';
 import type { Engines } from './engines.js';
 import { Lease } from './lease.js';
 import { probe } from './probe.js';

@@ -194,15 +194,10 @@ export class PasswordRotation implements PasswordHost {
       return;
     }
     const { masterName } = this.context.settings;
-    const flags = (what: string, read: typeof sentinelPeers) =>
-      new Promise<readonly string[]>((resolve) => {
-        const command = ['SENTINEL', what, masterName];
-        link.ask(
-          command,
-          (outcome) => resolve(outcome.kind === 'reply' ? read(outcome.reply).flatMap((peer) => peer.flags) : []),
-          REQUEST_TIMEOUT_MS,
-        );
-      });
+    const flags = async (what: string, read: typeof sentinelPeers) => {
+      const reply = await link.replyTo(['SENTINEL', what, masterName], REQUEST_TIMEOUT_MS);
+      return read(reply ?? null).flatMap((peer) => peer.flags);
+    };
     const all = [
       flags('MASTER', (reply) => [viewOf(reply).master]),
       flags('REPLICAS', replicaPeers),

@@ -3,7 +3,6 @@ import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ChangedSetting, SettingChange } from '../../../contract/agent-status.js';
 import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
-import type { Outcome } from '../../../redis/outcome.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
@@ -90,7 +89,7 @@ export class SettingsGuard {
     const link = this.transport.servers.link(this.context.plan.me);
     if (!this.expectedServer || link?.connectedSince === undefined) return;
     const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.overridesAof());
-    const outcome = await send(link, ['CONFIG', 'GET', ...names]);
+    const outcome = await link.request(['CONFIG', 'GET', ...names], COMMAND_TIMEOUT_MS);
     if (outcome.kind !== 'reply') return;
     const changed = changedSettings(this.expectedServer, fieldsOf(outcome.reply));
     await this.restore(link, ['CONFIG', 'SET'], changed);
@@ -104,8 +103,8 @@ export class SettingsGuard {
     if (!this.expectedSentinel || link?.connectedSince === undefined) return;
     const downAfter = this.host.downAfter();
     const [master, debug] = await Promise.all([
-      send(link, ['SENTINEL', 'MASTER', settings.masterName]),
-      send(link, ['SENTINEL', 'DEBUG']),
+      link.request(['SENTINEL', 'MASTER', settings.masterName], COMMAND_TIMEOUT_MS),
+      link.request(['SENTINEL', 'DEBUG'], COMMAND_TIMEOUT_MS),
     ]);
     if (debug.kind === 'reply') {
       const changed = changedSettings(fieldsOf(settings.sentinelDebug), fieldsOf(debug.reply));
@@ -148,7 +147,7 @@ export class SettingsGuard {
     if (password === undefined || valid.some((one) => one !== undefined && [one, quoted(one)].includes(found))) return;
     const command = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', password];
     const change = { setting: 'auth-pass', found: 'another password', expected: "the topology's password" };
-    await this.handle(change, async () => (await send(link, command)).kind === 'reply');
+    await this.handle(change, async () => (await link.request(command, COMMAND_TIMEOUT_MS)).kind === 'reply');
   }
 
   /**
@@ -175,7 +174,8 @@ export class SettingsGuard {
 
   private async restore(link: Link, command: readonly string[], changed: readonly ChangedSetting[]): Promise<void> {
     for (const change of changed) {
-      const set = async () => (await send(link, [...command, change.setting, change.expected])).kind === 'reply';
+      const set = async () =>
+        (await link.request([...command, change.setting, change.expected], COMMAND_TIMEOUT_MS)).kind === 'reply';
       await this.handle(change, set);
     }
   }
@@ -190,8 +190,4 @@ export class SettingsGuard {
     this.changes.set(change.setting, { ...change, isRestored, seenAt: clock.now() });
     this.host.log(event(isRestored ? 'setting-restored' : 'setting-not-restored', change));
   }
-}
-
-function send(link: Link, command: readonly string[]): Promise<Outcome> {
-  return new Promise((resolve) => link.ask(command, resolve, COMMAND_TIMEOUT_MS));
 }

@@ -53,21 +53,11 @@ export class StaleVotes implements StaleVotesHost {
   askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void {
     const { plan, settings } = this.context;
     const link = this.sentinels.link(plan.nearest);
-    let seesMasterUp = false;
-    link?.ask(
-      ['SENTINEL', 'MASTER', settings.masterName],
-      (outcome) => {
-        seesMasterUp = outcome.kind === 'reply' && viewOf(outcome.reply).master.flags.join(',') === 'master';
-      },
-      REQUEST_TIMEOUT_MS,
-    );
-    link?.ask(
-      ['SENTINEL', 'SENTINELS', settings.masterName],
-      (outcome) => {
-        const peers = outcome.kind === 'reply' ? sentinelPeers(outcome.reply) : [];
-        done({ seesMasterUp, others: peers.map(({ flags }) => flags) });
-      },
-      REQUEST_TIMEOUT_MS,
-    );
+    if (!link) return;
+    const ask = (what: string) => link.replyTo(['SENTINEL', what, settings.masterName], REQUEST_TIMEOUT_MS);
+    void Promise.all([ask('MASTER'), ask('SENTINELS')]).then(([master = null, others = null]) => {
+      const seesMasterUp = viewOf(master).master.flags.join(',') === 'master';
+      done({ seesMasterUp, others: sentinelPeers(others).map(({ flags }) => flags) });
+    });
   }
 }

@@ -70,7 +70,7 @@ export class Accounts {
   internalUserCommands(part: PasswordProcess): string[][] {
     const commands: string[][] = [];
     for (const { name, permissions } of this.templates(part)) {
-      const hashes = this.hasOwnSecret(name) ? undefined : this.hashesOf(name, permissions);
+      const hashes = hasOwnSecret(name) ? undefined : this.hashesOf(name, permissions);
       if (hashes) commands.push(setUser(name, hashes));
     }
     return commands;
@@ -84,17 +84,13 @@ export class Accounts {
   /** Returns the hashes of a user's valid passwords, or undefined if the user is disabled or needs no password. */
   private hashesOf(name: string, permissions: string): readonly string[] | undefined {
     if (/^(off|on nopass)\b/.test(permissions)) return undefined;
-    if (this.hasOwnSecret(name)) return this.userPasswords?.hashesOf(name) ?? [];
+    if (hasOwnSecret(name)) return this.userPasswords?.hashesOf(name) ?? [];
     const { used, accepted } = this.passwords;
     const isInternal = INTERNAL_USERS.includes(name as InternalUser);
     return [used, accepted].flatMap((password) => {
       if (password === undefined) return [];
       return hashOf(isInternal ? derivedPassword(password, name as InternalUser) : password);
     });
-  }
-
-  private hasOwnSecret(name: string): boolean {
-    return hasOwnSecret(name);
   }
 
   private templates(part: PasswordProcess) {

@@ -80,6 +80,17 @@ export class Link {
     this.send({ args, noReplyCommand, timeoutMs }, done, attempts);
   }
 
+  /** Like `ask()`, but returns the outcome as a promise. */
+  request(args: readonly string[], timeoutMs: number): Promise<Outcome> {
+    return new Promise((resolve) => this.ask(args, resolve, timeoutMs));
+  }
+
+  /** Sends a command, and returns its reply. Returns undefined if the command fails. */
+  async replyTo(args: readonly string[], timeoutMs: number): Promise<Reply | undefined> {
+    const outcome = await this.request(args, timeoutMs);
+    return outcome.kind === 'reply' ? outcome.reply : undefined;
+  }
+
   /** Closes the connection. Each pending command gets the outcome `silent` (no reply). */
   abort(): void {
     const { session } = this;

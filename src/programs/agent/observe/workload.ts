@@ -4,7 +4,7 @@ import { ratesOf, type Workload, type WorkloadCounters, type WorkloadStatus } fr
 import { clientsIn, connectionsByHost } from '../../../redis/client-list.js';
 import { parseInfo } from '../../../redis/info.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
-import { describe, type Failure, isList, type Outcome } from '../../../redis/outcome.js';
+import { describe, type Failure, isList } from '../../../redis/outcome.js';
 import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
 import type { AgentContext } from '../agent-context.js';
 import { listedUsers } from '../auth/accounts.js';
@@ -110,7 +110,7 @@ export class WorkloadMonitor {
   }
 
   private async read(): Promise<void> {
-    const outcome = this.link && (await send(this.link, ['INFO', ...WORKLOAD_SECTIONS]));
+    const outcome = this.link && (await this.link.request(['INFO', ...WORKLOAD_SECTIONS], TEST_WRITE_TIMEOUT_MS));
     if (outcome?.kind !== 'reply') return;
     const workload = workloadIn(parseInfo(String(outcome.reply)));
     if (workload.maxClients > 0) this.history.add(workload, this.context.clock.now());
@@ -119,7 +119,7 @@ export class WorkloadMonitor {
 
   private async readUsers(): Promise<void> {
     const { settings, userPasswords } = this.context;
-    const outcome = settings.users && this.link && (await send(this.link, ['ACL', 'LIST']));
+    const outcome = settings.users && this.link && (await this.link.request(['ACL', 'LIST'], TEST_WRITE_TIMEOUT_MS));
     if (outcome?.kind !== 'reply' || !isList(outcome.reply)) return;
     const users = outcome.reply.map((line) => String(line).split(' '));
     // A migration from this topology revokes the write permissions. The advice to undo the change would lift that fence.
@@ -152,7 +152,7 @@ export class WorkloadMonitor {
       return;
     }
     const link = new Link(serverLink(this.context, this.context.settings.local, 'test-write'));
-    const outcome = await send(link, TEST_WRITE);
+    const outcome = await link.request(TEST_WRITE, TEST_WRITE_TIMEOUT_MS);
     link.abort();
     // A switchover that began in the meantime explains a failure.
     this.refusal = outcome.kind === 'reply' || !this.shouldAcceptWrites() ? undefined : await this.explain(outcome);
@@ -173,12 +173,8 @@ export class WorkloadMonitor {
 
   /** `cdkrs diagnose` cannot connect to a full server, so the agent lists the clients. */
   private async findBusiestHost(): Promise<WriteRefusal> {
-    const outcome = this.link && (await send(this.link, ['CLIENT', 'LIST']));
+    const outcome = this.link && (await this.link.request(['CLIENT', 'LIST'], TEST_WRITE_TIMEOUT_MS));
     const [first] = outcome?.kind === 'reply' ? connectionsByHost(clientsIn(String(outcome.reply))) : [];
     return { reason: 'MaxClients', message: first ? `${first.connections} of them come from ${first.host}.` : '' };
   }
-}
-
-function send(link: Link, command: readonly string[]): Promise<Outcome> {
-  return new Promise((resolve) => link.ask(command, resolve, TEST_WRITE_TIMEOUT_MS));
 }

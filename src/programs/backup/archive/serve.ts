@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus } from '../../../contract/backup.js';
-import { jsonReply, metricsReply, probeReply, sendRequest, serveHttp } from '../../runtime/http.js';
+import { sendRequest, serveStatus } from '../../runtime/http.js';
 import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { retry } from '../../runtime/retry.js';
 import { textOf } from '../store.js';
@@ -36,14 +36,7 @@ export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>
       archive = undefined;
     }
   };
-  await serveHttp({
-    port,
-    get: {
-      '/livez': () => probeReply(),
-      '/metrics': () => metricsReply(archiveMetrics(status())),
-      '/status': () => jsonReply(status()),
-    },
-  });
+  await serveStatus(port, status, archiveMetrics);
   await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
   isTerminating = true;
   await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);

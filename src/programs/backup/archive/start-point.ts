@@ -1,6 +1,6 @@
+import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { Info, ReplicationPosition } from '../../../redis/info.js';
-import { queryInfo } from '../../replication/query.js';
+import { type Info, includesHistory, positionIn, type ReplicationPosition } from '../../../redis/info.js';
 import type { BackupSource } from '../source.js';
 
 export interface StartPoint {
@@ -28,8 +28,7 @@ export async function findStartPoint(
   for (const endpoint of await source.replicas()) {
     const info = await queryInfo(endpoint);
     if (info.get('repl_backlog_active') !== '1') continue;
-    const replicationId = info.get('master_replid') ?? '';
-    const offset = Number(info.get('master_repl_offset'));
+    const { replicationId, offset } = positionIn(info);
     const backlogStart = Number(info.get('repl_backlog_first_byte_offset'));
     if (position?.replicationId === replicationId && position.offset + 1 >= backlogStart) {
       if (position.offset <= offset) return { endpoint, position, isFirst: false };
@@ -47,10 +46,6 @@ export async function findStartPoint(
  * position is not part of the master's replication history.
  */
 function withCurrentReplicationId(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
-  const replicationId = master.get('master_replid') ?? '';
-  if (position.replicationId === replicationId) return position;
-  const isFromPreviousId =
-    position.replicationId === master.get('master_replid2') &&
-    position.offset < Number(master.get('second_repl_offset'));
-  return isFromPreviousId ? { ...position, replicationId } : undefined;
+  const { replicationId } = positionIn(master);
+  return includesHistory(master, position) ? { ...position, replicationId } : undefined;
 }

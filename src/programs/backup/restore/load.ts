@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
+import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
+import { totalKeys } from '../../../redis/info.js';
 import { commandTable } from '../../replication/command-table.js';
 import { engineOf, type RunningEngine } from '../../replication/engine.js';
 import { newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
 import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
-import { queryInfo, totalKeys } from '../../replication/query.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';

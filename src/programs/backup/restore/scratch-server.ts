@@ -1,6 +1,6 @@
+import { query } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { FeedServer } from '../../replication/feed-server.js';
-import { query } from '../../replication/query.js';
 import { LinkClosed } from '../../replication/replica-link.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';

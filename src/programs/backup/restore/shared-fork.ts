@@ -1,5 +1,5 @@
+import { query } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { query } from '../../replication/query.js';
 
 /**
  * The longest time that the head delays its fork while it waits for all its replicas to request a full sync. Replicas

@@ -1,5 +1,5 @@
 import { connect, type OnReadOpts, Socket, type TcpNetConnectOpts } from 'node:net';
-import { encode } from '../../../redis/connection.js';
+import { encode } from '../../../redis/encode.js';
 import type { RelaySession } from '../drive/host.js';
 import { BudgetedReader, type BufferBudget } from './reader.js';
 

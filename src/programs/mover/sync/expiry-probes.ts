@@ -1,4 +1,4 @@
-import type { Argument } from '../../replication/resp.js';
+import type { Argument } from '../../../redis/encode.js';
 import type { StreamWrite } from './sink.js';
 
 /** The commands that have the same effect whether or not their keys exist. */

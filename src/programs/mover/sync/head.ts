@@ -1,7 +1,7 @@
 import type { LoadRecord } from '../../../contract/receiving.js';
+import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { FeedServer } from '../../replication/feed-server.js';
-import { queryInfo } from '../../replication/query.js';
 import type { ReceivingTopology } from '../../replication/receiving-topology.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
 import { NeedsTranslation } from '../../replication/stream-mirror.js';

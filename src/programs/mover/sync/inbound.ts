@@ -1,9 +1,8 @@
+import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { ReplicationPosition } from '../../../redis/info.js';
-import { canResume, type Info } from '../../../redis/info.js';
+import { canResume, type Info, positionIn, type ReplicationPosition, totalKeys } from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
 import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
-import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
 import { SourceLink, SyncRefused } from '../../replication/source-link.js';
@@ -124,7 +123,7 @@ export class Inbound {
     const keys = Math.max(...infos.map(totalKeys));
     const { load } = await this.head.topology.status();
     const positions = [
-      positionOf(infos[this.head.topology.headOrdinal] as Info),
+      positionIn(infos[this.head.topology.headOrdinal] as Info),
       ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
     ];
     const sides = { side: roles.followerName, keys, writerKeys: totalKeys(source) };
@@ -234,10 +233,6 @@ async function openSource(
     throw new Error('The source has restarted.');
   if (link.isFullSync) onCopying();
   return link;
-}
-
-function positionOf(info: Info): ReplicationPosition {
-  return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
 }
 
 /**

@@ -1,7 +1,7 @@
+import type { Argument } from '../../../redis/encode.js';
 import { type Info, parseInfo } from '../../../redis/info.js';
 import { type RunningEngine, Untranslatable } from '../../replication/engine.js';
 import { restoreCommands } from '../../replication/rdb/to-commands.js';
-import type { Argument } from '../../replication/resp.js';
 import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { type ExpiryCommand, expiryCommand } from '../expiry.js';
 import type { KeyRef } from './key-finder.js';

@@ -1,5 +1,5 @@
+import { type Argument, encodeCommands } from '../../../redis/encode.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
-import { type Argument, encodeCommands } from '../../replication/resp.js';
 import type { Checkpoint } from '../decide/sync-plan.js';
 import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';

@@ -1,4 +1,5 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
+import { positionIn } from '../../../redis/info.js';
 import { SourceLink } from '../../replication/source-link.js';
 import type { ByteClient } from '../byte-client.js';
 import type { EvictionCount, StreamPosition } from '../decide/sync-plan.js';
@@ -62,11 +63,7 @@ export class MasterFollower implements Follower {
       client.ask('APPEND', MARKER_KEY, ''),
       client.info('replication'),
     ]);
-    return {
-      replicationId: String(info.get('master_replid')),
-      offset: Number(info.get('master_repl_offset')),
-      database: 0,
-    };
+    return { ...positionIn(info), database: 0 };
   }
 
   /**

@@ -1,11 +1,10 @@
+import type { Argument } from '../../../redis/encode.js';
 import type { Reply } from '../../../redis/outcome.js';
 import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
-import type { Argument } from '../../replication/resp.js';
-import { type ByteClient, ServerError } from '../byte-client.js';
+import { type ByteClient, errorIn, ServerError } from '../byte-client.js';
 import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
 import { MARKER_KEY, type Marker } from '../marker.js';
-import { errorIn } from '../pipe.js';
 import type { ExpiryProbes } from './expiry-probes.js';
 import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
@@ -55,7 +54,7 @@ export class MasterSink implements Sink {
     // next transaction.
     if (database === 0 && String(key) === MARKER_KEY) return undefined;
     try {
-      await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.send(command)));
+      await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.execute(command)));
       return undefined;
     } catch (error) {
       if (error instanceof ServerError) return `The key ${quoteKey(key)} cannot be copied. ${error.message}`;

@@ -1,6 +1,6 @@
-import { canResume, includesHistory } from '../../../redis/info.js';
+import { query, queryInfo } from '../../../redis/client.js';
+import { canResume, includesHistory, totalKeys } from '../../../redis/info.js';
 import { engineOf } from '../../replication/engine.js';
-import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { peekHeader } from '../../replication/rdb/header.js';
 import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
@@ -114,7 +114,7 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
   for await (const batch of batches) {
     task.signal.throwIfAborted();
     const replies = batch.map((command) =>
-      client.send(command).catch((error: Error) => {
+      client.execute(command).catch((error: Error) => {
         throw error instanceof ServerError ? new Error(`'${command[1]}' cannot be copied. ${error.message}`) : error;
       }),
     );
@@ -131,7 +131,7 @@ async function deleteAll(client: ByteClient, incomplete: string): Promise<void> 
   for (const database of (await client.databases()).keys()) {
     for await (const keys of client.scan(database)) {
       const others = keys.filter((key) => database !== 0 || key !== MARKER_KEY);
-      if (others.length > 0) await client.send(['UNLINK', ...others.map(bufferOf)]);
+      if (others.length > 0) await client.execute(['UNLINK', ...others.map(bufferOf)]);
     }
   }
 }

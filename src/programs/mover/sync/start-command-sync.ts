@@ -1,8 +1,8 @@
+import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import type { Info } from '../../../redis/info.js';
 import { commandTable } from '../../replication/command-table.js';
 import { engineOf } from '../../replication/engine.js';
-import { queryInfo } from '../../replication/query.js';
 import type { SourceLink } from '../../replication/source-link.js';
 import { CommandTranslator } from '../../replication/translate-command.js';
 import { ByteClient } from '../byte-client.js';

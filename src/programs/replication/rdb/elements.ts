@@ -1,4 +1,4 @@
-import type { Argument } from '../resp.js';
+import type { Argument } from '../../../redis/encode.js';
 import { TYPE } from './format.js';
 import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
 import { elementsOf } from './listpack.js';

@@ -1,5 +1,5 @@
+import type { Argument } from '../../../redis/encode.js';
 import type { RunningEngine } from '../engine.js';
-import type { Argument } from '../resp.js';
 import { TYPE } from './format.js';
 import { elementsOf } from './listpack.js';
 import type { Parsing, Reader } from './reader.js';

@@ -1,5 +1,5 @@
+import type { Argument } from '../../../redis/encode.js';
 import { type RunningEngine, readsRdbVersion, Untranslatable } from '../engine.js';
-import type { Argument } from '../resp.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { type Chunks, versionIn } from './header.js';
 import { MalformedData } from './malformed.js';

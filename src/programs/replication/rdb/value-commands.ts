@@ -1,4 +1,4 @@
-import type { Argument } from '../resp.js';
+import type { Argument } from '../../../redis/encode.js';
 import { Copier } from './copier.js';
 import { crc64 } from './crc64.js';
 import { COLLECTIONS, type Collection } from './elements.js';

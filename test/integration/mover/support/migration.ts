@@ -8,7 +8,7 @@ import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../
 import { Mover } from '../../../../src/programs/mover/mover.js';
 import type { MoverOptions } from '../../../../src/programs/mover/roles.js';
 import { SideConnection } from '../../../../src/programs/mover/side.js';
-import { query } from '../../../../src/programs/replication/query.js';
+import { query } from '../../../../src/redis/client.js';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import type { Reply } from '../../../../src/redis/outcome.js';

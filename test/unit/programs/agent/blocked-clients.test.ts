@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { blockedSentinels } from '../../../../src/programs/agent/act/blocked-clients.js';
+import { blockedSentinels } from '../../../../src/redis/client-list.js';
 
 describe("the Sentinels' blocked connections", () => {
   it('are found in CLIENT LIST', () => {

@@ -2,10 +2,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { SiteStatus } from '../../../../src/contract/site.js';
 import { Bridge } from '../../../../src/programs/bridge/bridge.js';
 import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
-import { PolledConnection } from '../../../../src/programs/bridge/polled-connection.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
 import * as replaceData from '../../../../src/programs/replication/replace-data.js';
 import { deferred } from '../../../../src/programs/runtime/deferred.js';
+import { PolledConnection } from '../../../../src/redis/client.js';
 import { parseInfo } from '../../../../src/redis/info.js';
 import { siteStatus } from './status.js';
 

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
-import { PolledConnection } from '../../../../src/programs/bridge/polled-connection.js';
 import { readSettings } from '../../../../src/programs/bridge/settings.js';
 import { FeedServer } from '../../../../src/programs/replication/feed-server.js';
+import { PolledConnection } from '../../../../src/redis/client.js';
 import { freePort } from '../../../support/free-port.js';
 
 const FILES = {

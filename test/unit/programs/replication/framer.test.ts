@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CommandFramer, type Frame, MAX_FRAME_BYTES } from '../../../../src/programs/replication/framer.js';
 import { MalformedData } from '../../../../src/programs/replication/rdb/malformed.js';
-import { encodeCommands } from '../../../../src/programs/replication/resp.js';
 import { silencePublish } from '../../../../src/programs/replication/translate-command.js';
+import { encodeCommands } from '../../../../src/redis/encode.js';
 
 function framesOf(bytes: Buffer, chunkSize: number): Frame[] {
   const framer = new CommandFramer();

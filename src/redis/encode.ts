@@ -23,3 +23,8 @@ export function encodeCommands(commands: readonly (readonly Argument[])[]): Buff
   }
   return bytes.subarray(0, at);
 }
+
+/** Encodes one command that has only text. For short commands, this needs fewer native calls than `encodeCommands`. */
+export function encode(args: readonly string[]): string {
+  return `*${args.length}\r\n${args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('')}`;
+}
