@@ -151,3 +151,9 @@ export function totalKeys(info: Info): number {
 export function positionIn(info: Info): ReplicationPosition {
   return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
 }
+
+/** The number of hashes that have fields with a TTL. Redis and Valkey name that count differently. */
+export function hashesWithFieldTtls(info: Info): number {
+  const counts = [...info.values()].map((value) => /,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(value)?.[1]);
+  return counts.reduce((sum, count) => sum + Number(count ?? 0), 0);
+}

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BadBackup } from '../../src/programs/backup/restore/bad-backup.js';
-import { loadIntoScratchServer } from '../../src/programs/backup/restore/scratch-server.js';
+import { loadIntoScratchServer } from '../../src/programs/backup/restore/load.js';
 import { ask } from '../../src/redis/connection.js';
 import type { Endpoint } from '../../src/redis/endpoint.js';
 import { PROGRAMS, type Program } from '../integration/mover/support/plain-server.js';

@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '../../redis/connection.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
-import { ReconnectingConnection } from '../../redis/reconnecting-connection.js';
-import { MasterWatch } from '../../redis/watch-master.js';
+import { MasterWatch, ReconnectingConnection } from '../../redis/reconnecting-connection.js';
 import {
   type ClientLogin,
   COMMAND_TIMEOUT_MS,

@@ -11,9 +11,8 @@ import {
   chooseIncarnation,
   type RestoreSelector,
 } from '../../contract/backups/selection.js';
-import { archiveIn, segmentsIn } from './archive/contents.js';
 import { flushesOf, missingIn, planBeforeFlush, planFor, planLatest, timeText, windowsOf } from './archive/coverage.js';
-import type { Segment } from './archive/segments.js';
+import { archiveIn, type Segment, segmentsIn } from './archive/segments.js';
 import { readIncarnations } from './catalog.js';
 import { dumpOf } from './manifest.js';
 import type { Store } from './store.js';

@@ -63,18 +63,18 @@ const TEST_FIELDS: Readonly<Record<keyof RestoreTestResult, Check>> = {
 
 /** Parses a manifest from the bucket, which is not trusted. @returns the manifest, or why it is invalid */
 export function parseManifest(text: string): BackupManifest | string {
-  return parse<BackupManifest>(text, MANIFEST_FIELDS);
+  return parseFields<BackupManifest>(text, MANIFEST_FIELDS);
 }
 
 /** Parses a test result from the bucket. @returns undefined if it is invalid */
 export function parseTestResult(text: string): RestoreTestResult | undefined {
-  const result = parse<RestoreTestResult>(text, TEST_FIELDS);
+  const result = parseFields<RestoreTestResult>(text, TEST_FIELDS);
   if (typeof result === 'string') return undefined;
   return { ...result, problem: result.problem?.replace(/\p{Cc}/gu, ' ') };
 }
 
 /** Parses a JSON object, and keeps only the listed `fields`. Returns the reason if the text or a field is invalid. */
-function parse<T>(text: string, fields: Readonly<Record<string, Check>>): T | string {
+function parseFields<T>(text: string, fields: Readonly<Record<string, Check>>): T | string {
   let input: Record<string, unknown> | null;
   try {
     input = JSON.parse(text);

@@ -1,5 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import {
+  BRIDGE_STATES,
   type BridgeEvent,
   type BridgeStatus,
   SITE_STATUS_VERSION,
@@ -7,19 +8,17 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
-import { NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
+import { errorCount, NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
 import { prepareReplacement } from '../replication/replace-data.js';
-import { errorCount } from '../replication/verify-copy.js';
-import { deferred } from '../runtime/deferred.js';
 import type { Logger } from '../runtime/log.js';
+import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
+import { deferred } from '../runtime/task.js';
 import { type LagMemory, withPosition, withSample } from './decide/lag.js';
 import { decideRequest, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
 import { LocalSite, type ObservedSite } from './local-site.js';
-import { PeerServer } from './peer-server.js';
-import { PeerSite } from './peer-site.js';
-import type { ReplicationOptions } from './replicate.js';
-import { Replication } from './replication.js';
+import { PeerServer, PeerSite } from './peer.js';
+import { Replication, type ReplicationOptions } from './replication.js';
 import { replicatedPosition } from './summary.js';
 
 export interface BridgeOptions extends ReplicationOptions {
@@ -228,4 +227,19 @@ export class Bridge {
 
 function lacksHead({ status, head }: ObservedSite): boolean {
   return status.record.role !== 'active' && head === undefined;
+}
+
+export function metricsOf({ state, site, peer, lagSeconds }: BridgeStatus): string {
+  const states = BRIDGE_STATES.map((name): MetricSample => [{ state: name }, flag(name === state)]);
+  return renderMetrics('redis_sentinel_site_', [
+    gauge(
+      'state',
+      'The state of the site (such as active or syncing): 1 for the current state, 0 for the others.',
+      states,
+    ),
+    gauge('active', 'Whether the site accepts writes.', site && flag(site.record.role === 'active')),
+    gauge('term', 'The term of the site: a counter that rises with each promotion.', site?.record.term),
+    gauge('lag_seconds', 'The standby is at most this many seconds behind the active site.', lagSeconds),
+    gauge('peer_reachable', 'Whether the bridge of the other site replies.', flag(peer !== undefined)),
+  ]);
 }

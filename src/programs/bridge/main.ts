@@ -7,8 +7,7 @@ import type { BridgeCommand, BridgeEvent } from '../../contract/site.js';
 import { sendCommand, serveCommands } from '../runtime/command-socket.js';
 import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
-import { Bridge } from './bridge.js';
-import { metricsOf } from './metrics.js';
+import { Bridge, metricsOf } from './bridge.js';
 import { type BridgeSettings, readSettings } from './settings.js';
 
 const REQUESTS: readonly string[] = ['promote', 'force-promote', 'demote', 'follow'];

@@ -5,6 +5,7 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import { keyCounts } from '../../redis/info.js';
 import { describe, type Failure, type Reply } from '../../redis/outcome.js';
 import { LIMITS } from '../../redis/parser.js';
+import { nullIfUnavailable } from './commands.js';
 import { MARKER_KEY } from './marker.js';
 
 /** Binary data as a string with one character for each byte, so that it can be compared and kept in a Set. */
@@ -113,4 +114,24 @@ export function errorIn(reply: Reply): string | undefined {
     if (error !== undefined) return error;
   }
   return undefined;
+}
+
+/** The command that returns a key's TTL on a server. */
+export interface ExpiryCommand {
+  readonly name: 'PEXPIRETIME' | 'PTTL';
+  /**
+   * Converts a reply to the expiry time in milliseconds since 1970. A negative reply (no TTL or no key) is returned as
+   * is.
+   */
+  toTime(reply: number): number;
+}
+
+/**
+ * Chooses the command for reading TTLs on a server. `PEXPIRETIME` is exact, but servers before Redis 7 only have
+ * `PTTL`.
+ */
+export async function expiryCommand(server: ByteClient): Promise<ExpiryCommand> {
+  const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(nullIfUnavailable)) !== null;
+  if (isExact) return { name: 'PEXPIRETIME', toTime: (reply) => reply };
+  return { name: 'PTTL', toTime: (reply) => (reply < 0 ? reply : Date.now() + reply) };
 }

@@ -3,7 +3,7 @@ import { isRelaySource } from '../../contract/relay.js';
 import { clientsIn, type ListedClient } from '../../redis/client-list.js';
 import { USER_PREFIX } from '../../redis/internal-users.js';
 import { isList } from '../../redis/outcome.js';
-import { nullIfUnavailable } from './refusal.js';
+import { nullIfUnavailable } from './commands.js';
 import { onEachServer, type ServerConnection, type SideConnection } from './side.js';
 
 /** How long after a cutover a Service may still route new connections to the side that used to accept writes. */

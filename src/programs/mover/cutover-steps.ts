@@ -1,17 +1,17 @@
 import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
 import { query } from '../../redis/client.js';
+import { hashesWithFieldTtls, type Info } from '../../redis/info.js';
 import type { Logger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type Task, withTimeout } from '../runtime/task.js';
-import type { CutoverStep, StepResult } from './decide/cutover.js';
+import { type CutoverState, type CutoverStep, type FinishedCutover, next, type StepResult } from './decide/cutover.js';
 import { committed, type ResolvedOwnership } from './decide/ownership.js';
 import type { StreamPosition } from './decide/sync-plan.js';
-import { assertSameKeyCounts } from './key-counts.js';
+import { pausingHold, type WriteHold, watchingHold } from './fence.js';
 import { MARKER_KEY } from './marker.js';
 import { Roles } from './roles.js';
 import { ServerConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
-import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
 import type { WriterStore } from './writer-store.js';
 
 export interface CutoverContext {
@@ -220,4 +220,41 @@ export class CutoverSteps {
     if (!this.context.session) throw new Error('The two sides are not in sync.');
     return this.context.session;
   }
+}
+
+export async function runCutover(
+  start: CutoverState,
+  perform: (step: CutoverStep) => Promise<StepResult>,
+): Promise<FinishedCutover> {
+  let state = start;
+  while (state.step !== 'finished') state = next(state, await perform(state.step));
+  return state;
+}
+
+/**
+ * Checks that both servers have the same number of keys in each database, and returns the total. Throws if they differ.
+ * Keys with a TTL are not counted, because each master expires them at its own time.
+ */
+async function assertSameKeyCounts(writer: ServerConnection, follower: ServerConnection): Promise<number> {
+  const [atWriter, atFollower] = await Promise.all([countKeys(writer), countKeys(follower)]);
+  // A hash without a TTL can still expire, if all its fields have TTLs.
+  const tolerance = Math.max(hashesWithFieldTtls(atWriter.info), hashesWithFieldTtls(atFollower.info));
+  for (const database of new Set([...atWriter.counts.keys(), ...atFollower.counts.keys()])) {
+    const [expected, found] = [atWriter.counts.get(database) ?? 0, atFollower.counts.get(database) ?? 0];
+    if (Math.abs(expected - found) <= tolerance) continue;
+    throw new Error(
+      `In ${database}, the copy has ${found} keys without a TTL, but should have ${expected}. Run 'cdkrs cutover --check --compare all' to find the keys that differ.`,
+    );
+  }
+  return [...atWriter.counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+async function countKeys(server: ServerConnection): Promise<{ info: Info; counts: Map<string, number> }> {
+  const [info, markerTtl] = await Promise.all([server.info('keyspace'), server.ask('TTL', MARKER_KEY)]);
+  const counts = new Map<string, number>();
+  for (const [database, value] of info) {
+    const [, keys = 0, expiring = 0] = /^keys=(\d+),expires=(\d+)/.exec(value) ?? [];
+    counts.set(database, Number(keys) - Number(expiring) - (database === 'db0' && markerTtl === -1 ? 1 : 0));
+  }
+  return { info, counts };
 }

@@ -8,10 +8,10 @@ import type { MoverEvent } from '../../contract/mover.js';
 import { sendCommand, serveCommands } from '../runtime/command-socket.js';
 import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
+import { metricsOf } from './attempt.js';
 import { commandHandler } from './command-handler.js';
 import { Mover } from './mover.js';
 import { type MoverSettings, readSettings } from './settings.js';
-import { metricsOf } from './status.js';
 
 /**
  * The delay before the mover exits after SIGTERM. It lets the last output of a `kubectl exec` command reach the user,

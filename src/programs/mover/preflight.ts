@@ -1,14 +1,18 @@
 import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
+import { type Replacement, whyNotReplace } from '../../contract/replacement.js';
 import { queryInfo } from '../../redis/client.js';
+import { totalKeys } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
+import { SourceLink } from '../replication/source-link.js';
 import type { Logger } from '../runtime/log.js';
 import { withTimeout } from '../runtime/task.js';
 import { assertCapacity } from './capacity.js';
 import { clientAddresses } from './clients.js';
-import { type CompareExtent, compare, describeComparison } from './compare/compare.js';
+import { type CompareExtent, compare, describeComparison } from './compare.js';
 import { whyNotFenceable } from './fence.js';
+import { MARKER_KEY } from './marker.js';
 import type { Roles } from './roles.js';
-import type { ServerConnection } from './side.js';
+import type { ServerConnection, SideConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
@@ -91,4 +95,46 @@ function catchUp({ followerName }: Roles, { sync, follower }: SyncSession, maste
     CATCH_UP_TIMEOUT_MS,
     `The ${followerName} did not catch up within ${CATCH_UP_TIMEOUT_MS / 1000} s.`,
   );
+}
+
+/**
+ * Counts the keys of both sides for `cutover --discard`.
+ * @param lastWrite the time up to which the copy has received writes
+ * @throws Error if the copy would be replaced with nothing
+ */
+export async function checkDiscard(roles: Roles, lastWrite?: string): Promise<Replacement> {
+  const [writerKeys, keys] = await Promise.all([
+    roles.writer.onMaster(applicationKeys),
+    roles.ownership.isReceiving ? topologyKeys(roles) : roles.follower.onMaster(applicationKeys),
+  ]);
+  const replacement = {
+    kept: { name: `the ${roles.writerName}`, keys: writerKeys, lastWrite: 'now' },
+    destroyed: { name: `the ${roles.followerName}`, keys, lastWrite },
+  };
+  const refusal = whyNotReplace(replacement);
+  if (refusal) throw new Error(`${refusal} Nothing was changed.`);
+  return replacement;
+}
+
+/** Yields a dump of the external Redis. The mover has no volume, so the CLI stores it. */
+export async function* externalDump(external: SideConnection): AsyncGenerator<Buffer> {
+  // Sentinels would register a client of the master as a replica, so the master is the last choice.
+  const server = await external.source().catch(() => external.masterEndpoint());
+  const link = await SourceLink.open(server, { dumpOnly: true });
+  try {
+    yield* link.dump();
+  } finally {
+    link.close();
+  }
+}
+
+async function applicationKeys(master: ServerConnection): Promise<number> {
+  const hasMarker = Number(await master.ask('EXISTS', MARKER_KEY));
+  return totalKeys(await master.info('keyspace')) - hasMarker;
+}
+
+async function topologyKeys({ options }: Roles): Promise<number | undefined> {
+  const infos = await Promise.all(options.topology.servers.map((server) => queryInfo(server).catch(() => undefined)));
+  const counts = infos.flatMap((info) => (info?.get('loading') === '0' ? totalKeys(info) : []));
+  return counts.length > 0 ? Math.max(...counts) : undefined;
 }

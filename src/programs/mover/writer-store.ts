@@ -2,7 +2,7 @@ import { type IncarnationStatus, STALE_NONCE } from '../../contract/receiving.js
 import type { Migration } from '../../contract/writer.js';
 import { within } from '../../redis/timer.js';
 import { NO_HEAD, type ReceivingTopology, type UnsignedOrder } from '../replication/receiving-topology.js';
-import { deferred } from '../runtime/deferred.js';
+import { deferred } from '../runtime/task.js';
 import {
   aborted,
   committed,

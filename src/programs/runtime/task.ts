@@ -1,7 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
-import { deferred } from './deferred.js';
 
 /** A group of background loops and connections that stop together. The first failure stops all of them. */
 export class Task {
@@ -68,4 +67,15 @@ export async function withTimeout<T>(work: Promise<T>, timeoutMs: number, messag
   const finished = await within(timeoutMs, Promise.all([work]));
   if (!finished) throw new Error(message);
   return finished[0];
+}
+
+/** A promise that is settled from outside. Node.js 20 lacks `Promise.withResolvers()`. */
+export function deferred<T>() {
+  let resolve!: (value: T) => void;
+  let reject!: (reason: Error) => void;
+  const promise = new Promise<T>((onValue, onError) => {
+    resolve = onValue;
+    reject = onError;
+  });
+  return { promise, resolve, reject };
 }

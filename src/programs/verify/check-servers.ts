@@ -1,10 +1,12 @@
 // Checks the servers' roles against the Sentinels' view.
 
+import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
-import { Unhealthy, Unknown } from './finding.js';
-import { downFlags, mastersOf, type Survey } from './survey.js';
+import { connected } from './connection.js';
+import { checkEach, Unhealthy, Unknown } from './finding.js';
+import { downFlags, knownServers, mastersOf, type Survey } from './survey.js';
 
 /**
  * Checks that there is one master with the expected number of connected replicas, and that the Sentinels list no other
@@ -59,4 +61,91 @@ function listProblems(sentinel: string, replicas: readonly ReplicaPeer[], expect
     .filter((one) => downFlags(one) !== '')
     .map((one) => `Sentinel ${sentinel} sees ${formatAddress(one)} ${downFlags(one)}`);
   return replicas.length === expected ? down : [`Sentinel ${sentinel} lists ${replicas.length} replicas`, ...down];
+}
+
+// Checks that writes reach the replicas, and that the replicas are read-only.
+
+const REPLICATED_VALUE = 'replicated by the verification';
+
+/** Checks that every replica acknowledges a write, and that the written value can be read on each replica. */
+export async function replicatedWrite(context: CheckContext): Promise<string> {
+  const { client, keys, settings } = context;
+  const key = keys.toWrite('replication');
+  const expected = settings.servers - 1;
+  await client.ask('SET', key, REPLICATED_VALUE);
+  const started = Date.now();
+  const confirmed = await client.ask('WAIT', String(expected), String(WAIT_TIMEOUT_MS));
+  const milliseconds = Date.now() - started;
+  if (Number(confirmed) !== expected) {
+    throw new Unhealthy(
+      `WAIT confirmed a write on only ${confirmed} of the replicas within ${WAIT_TIMEOUT_MS} ms`,
+      `${expected}`,
+      'find the lagging replica with INFO replication on the master, and check its disk and network',
+    );
+  }
+  await checkEach(
+    await replicas(context),
+    async (address) => {
+      const value = await connected(address, context.settings, (replica) => replica.ask('GET', key));
+      return value === REPLICATED_VALUE ? undefined : `${formatAddress(address)} has ${JSON.stringify(value)}`;
+    },
+    {
+      expected: 'the value that was just written, on each replica',
+      fix: 'check whether that replica has another master or accepts writes',
+    },
+  );
+  return `a write reached all ${expected} replicas in ${milliseconds} ms`;
+}
+
+/** Checks that every replica rejects writes. A write to a replica would be lost at the next full sync. */
+export async function readOnlyReplicas(context: CheckContext): Promise<string> {
+  const key = context.keys.name('read-only');
+  const addresses = await replicas(context);
+  await checkEach(
+    addresses,
+    (address) =>
+      connected(address, context.settings, async (replica) => {
+        const error = await replica.errorOf('SET', key, REPLICATED_VALUE);
+        if (error?.startsWith('READONLY')) return undefined;
+        if (error !== undefined) return `${replica.address} replied '${error}'`;
+        // The key exists only on this replica, so deleting it on the master would not remove it.
+        await replica.ask('DEL', key);
+        return `${formatAddress(address)} accepted a write`;
+      }),
+    {
+      expected: "the error 'READONLY' from each replica",
+      fix: 'run CONFIG SET replica-read-only yes on that replica, and find the client that changed it',
+    },
+  );
+  return `all ${addresses.length} replicas refuse writes`;
+}
+
+async function replicas({ survey }: CheckContext) {
+  const seen = await survey();
+  const masters = mastersOf(seen);
+  return knownServers(seen).filter((address) => !masters.includes(formatAddress(address)));
+}
+
+/** Checks the `min-replicas-*` settings on every server, because any replica can become the master. */
+export async function writeSafety({ survey, settings }: CheckContext): Promise<string> {
+  const expected: [string, number][] = [['min-replicas-to-write', settings.minReplicas]];
+  // The maximum lag has no effect unless writes require replicas.
+  if (settings.minReplicas > 0) expected.push(['min-replicas-max-lag', settings.maxLagSeconds]);
+  const text = expected.map(([name, value]) => `${name} ${value}`).join(', ');
+
+  await checkEach(
+    knownServers(await survey()),
+    (address) =>
+      connected(address, settings, async (server) => {
+        const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));
+        const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
+        if (expected.every(([, value], i) => values[i] === value)) return undefined;
+        return `${expected.map(([name], i) => `${name} ${values[i]}`).join(', ')} on ${formatAddress(address)}`;
+      }),
+    {
+      expected: `${text} on each server`,
+      fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed the configuration`,
+    },
+  );
+  return `${text} on each server`;
 }

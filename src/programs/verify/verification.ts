@@ -2,16 +2,17 @@ import type { CheckReport, DrillMeasurements } from '../../contract/verification
 import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
-import type { Check, CheckContext } from './check.js';
-import { clientServices } from './check-services.js';
-import { checksFor } from './checks.js';
+import { type Check, type CheckContext, TestKeys } from './check.js';
+import { clientServices, delThenGet, getMissing, ping, setThenGet } from './check-clients.js';
+import { heldReplies, noBypass, relayAddresses } from './check-durability.js';
+import { certificates, noPassword, wrongPassword } from './check-security.js';
+import { quorum, sentinelMesh, sentinelsAgree } from './check-sentinels.js';
+import { readOnlyReplicas, replicatedWrite, serverRoles, writeSafety } from './check-servers.js';
 import { ReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
-import { TestKeys } from './keys.js';
-import { settledSurvey, waitUntilReady } from './readiness.js';
-import { waitWhileReceiving } from './receiving.js';
+import { settledSurvey, waitUntilReady, waitWhileReceiving } from './readiness.js';
 import { mastersOf, type Survey } from './survey.js';
 
 export interface VerificationListener {
@@ -156,4 +157,31 @@ function describe(survey: Survey): string {
   const masters = mastersOf(survey);
   const linked = survey.servers.find(({ address }) => address === masters[0])?.view?.online.length ?? 0;
   return `${survey.sentinels.length} Sentinels, master ${masters.join(' or ')}, ${linked} replicas linked`;
+}
+
+const ALWAYS: readonly Check[] = [
+  { name: 'ping', run: ping },
+  { name: 'get-missing', run: getMissing },
+  { name: 'set-get', run: setThenGet },
+  { name: 'del-get', run: delThenGet },
+  { name: 'sentinels', run: sentinelsAgree },
+  { name: 'sentinel-mesh', run: sentinelMesh },
+  { name: 'quorum', run: quorum },
+  { name: 'servers', run: serverRoles },
+  { name: 'replication', run: replicatedWrite },
+  { name: 'read-only', run: readOnlyReplicas },
+  { name: 'no-password', run: noPassword },
+  { name: 'wrong-password', run: wrongPassword },
+  { name: 'write-safety', run: writeSafety },
+];
+
+const DURABLE: readonly Check[] = [
+  { name: 'relay-addresses', run: relayAddresses },
+  { name: 'held-replies', run: heldReplies },
+  { name: 'no-bypass', run: noBypass },
+];
+
+/** The checks for a topology, in the order in which they run. */
+function checksFor({ tls, fronts }: Pick<ProgramSettings, 'tls' | 'fronts'>): readonly Check[] {
+  return [...ALWAYS, ...(fronts ? DURABLE : []), ...(tls ? [{ name: 'certificates', run: certificates }] : [])];
 }

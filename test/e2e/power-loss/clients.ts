@@ -1,8 +1,7 @@
 import { discoveryOf, type RehearsalEndpoints } from '../../../src/cli/rehearse/view.js';
 import { RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
 import { describe } from '../../../src/redis/outcome.js';
-import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
-import { MasterWatch } from '../../../src/redis/watch-master.js';
+import { MasterWatch, ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { WorkloadClient } from '../durability/workload.js';
 
 const CONNECT_TIMEOUT_MS = 1000;

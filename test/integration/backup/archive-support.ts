@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { BackupEvent } from '../../../src/contract/backup.js';
-import { Archiver } from '../../../src/programs/backup/archive/archive.js';
-import type { ArchiverOptions } from '../../../src/programs/backup/archive/options.js';
+import { Archiver, type ArchiverOptions } from '../../../src/programs/backup/archive/archive.js';
 import type { BackupSource } from '../../../src/programs/backup/source.js';
 import type { Store } from '../../../src/programs/backup/store.js';
 import type { PlainServer } from '../mover/support/plain-server.js';

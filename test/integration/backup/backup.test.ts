@@ -1,11 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runBackup } from '../../../src/programs/backup/backup-job.js';
 import { readIncarnations } from '../../../src/programs/backup/catalog.js';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { findBackup } from '../../../src/programs/backup/find.js';
 import type { Store } from '../../../src/programs/backup/store.js';
+import { runBackup } from '../../../src/programs/backup/take.js';
 import { contents, fillWithAll } from '../mover/support/contents.js';
 import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
 import { hasRclone } from './real-store.js';

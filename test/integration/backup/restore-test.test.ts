@@ -8,7 +8,7 @@ import { withoutUnknown } from '../../../src/contract/engine/directives.js';
 import type { EngineKind } from '../../../src/contract/engine/engine.js';
 import { dayOf, nameOf } from '../../../src/programs/backup/archive/segments.js';
 import { readIncarnation } from '../../../src/programs/backup/catalog.js';
-import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
+import { loadIntoScratchServer } from '../../../src/programs/backup/restore/load.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';
 import { query } from '../../../src/redis/client.js';
 import { encodeCommands } from '../../../src/redis/encode.js';

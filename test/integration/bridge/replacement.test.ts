@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { SentinelSource } from '../../../src/programs/backup/source.js';
-import { deferred } from '../../../src/programs/runtime/deferred.js';
+import { deferred } from '../../../src/programs/runtime/task.js';
 import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';
 import { foreignBackup, restored } from '../restore/support.js';

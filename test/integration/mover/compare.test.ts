@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type CompareExtent, compare, describeComparison } from '../../../src/programs/mover/compare/compare.js';
+import { type CompareExtent, compare, describeComparison } from '../../../src/programs/mover/compare.js';
 import { fillWithAll } from './support/contents.js';
 import { server } from './support/migration.js';
 import { PROGRAMS } from './support/plain-server.js';

@@ -1,10 +1,10 @@
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { commandTable } from '../../../src/programs/replication/command-table.js';
 import { emptyDump, FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
 import { convertDump } from '../../../src/programs/replication/rdb/convert.js';
 import { dumpToCommands } from '../../../src/programs/replication/rdb/to-commands.js';
-import { verifyCopy } from '../../../src/programs/replication/verify-copy.js';
+import { verifyCopy } from '../../../src/programs/replication/receiving-topology.js';
+import { commandTable } from '../../../src/programs/replication/translate-command.js';
 import { encodeCommands } from '../../../src/redis/encode.js';
 import { differences } from '../../support/compare-servers.js';
 import { fillWithAll } from '../mover/support/contents.js';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { emptyDump, FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
-import { verifyCopy } from '../../../src/programs/replication/verify-copy.js';
+import { verifyCopy } from '../../../src/programs/replication/receiving-topology.js';
 import { startServer } from './support.js';
 
 it('reports a server that has not caught up as a wait, not as a failure', async () => {

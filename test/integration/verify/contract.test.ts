@@ -1,10 +1,9 @@
 // Tests the checks with replies that a real server cannot easily be made to send.
 import { describe, expect, test } from 'vitest';
-import type { Check, CheckContext } from '../../../src/programs/verify/check.js';
-import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-contract.js';
-import { replicatedWrite } from '../../../src/programs/verify/check-replication.js';
+import { type Check, type CheckContext, TestKeys } from '../../../src/programs/verify/check.js';
+import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-clients.js';
+import { replicatedWrite } from '../../../src/programs/verify/check-servers.js';
 import { Unhealthy } from '../../../src/programs/verify/finding.js';
-import { TestKeys } from '../../../src/programs/verify/keys.js';
 import type { Survey } from '../../../src/programs/verify/survey.js';
 import { LiveTopology, until } from './live-topology.js';
 

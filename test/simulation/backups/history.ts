@@ -1,13 +1,12 @@
 import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { RetentionPolicy } from '../../../src/contract/backups/retention-policy.js';
-import { runBackup } from '../../../src/programs/backup/backup-job.js';
 import { folderOf } from '../../../src/programs/backup/catalog.js';
 import { findBackup, readCatalog } from '../../../src/programs/backup/find.js';
 import { nameAt } from '../../../src/programs/backup/manifest.js';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';
 import { type Store, textOf } from '../../../src/programs/backup/store.js';
-import type { Dump } from '../../../src/programs/backup/take.js';
+import { type Dump, runBackup } from '../../../src/programs/backup/take.js';
 import { Random } from '../../../src/simulator/model/random.js';
 import { MemoryStore } from './bucket.js';
 import { type Data, Ledger } from './ledger.js';

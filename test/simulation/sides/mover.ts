@@ -1,7 +1,8 @@
 import type { CutoverRequest, MigrationSide, MoverStatus } from '../../../src/contract/mover.js';
 import { whyNotReplace } from '../../../src/contract/replacement.js';
 import { hasCutOver, type Migration } from '../../../src/contract/writer.js';
-import type { Attempt } from '../../../src/programs/mover/attempt.js';
+import { type Attempt, Independent, statusOf } from '../../../src/programs/mover/attempt.js';
+import { runCutover } from '../../../src/programs/mover/cutover-steps.js';
 import {
   describeFencedWriter,
   describeForeignData,
@@ -18,8 +19,6 @@ import {
 import { committed, type ResolvedOwnership } from '../../../src/programs/mover/decide/ownership.js';
 import { planSync } from '../../../src/programs/mover/decide/sync-plan.js';
 import { type MoverOptions, Roles } from '../../../src/programs/mover/roles.js';
-import { runCutover } from '../../../src/programs/mover/run-cutover.js';
-import { Independent, statusOf } from '../../../src/programs/mover/status.js';
 import { type Agents, WriterStore } from '../../../src/programs/mover/writer-store.js';
 import { canResume, includesHistory } from '../../../src/redis/info.js';
 import { changed, type Data, infoOf, keysOf } from './data.js';

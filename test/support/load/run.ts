@@ -1,7 +1,6 @@
 import { createWriteStream, existsSync, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
-import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
-import { MasterWatch } from '../../../src/redis/watch-master.js';
+import { MasterWatch, type ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { Files } from './background.js';
 import {
   type Access,

@@ -3,8 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Connection } from '../../../src/redis/connection.js';
 import { type Discovery, findMaster } from '../../../src/redis/find-master.js';
-import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
-import { MasterWatch } from '../../../src/redis/watch-master.js';
+import { MasterWatch, ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { FakeServer } from './server.js';
 
 const atEnd: (() => unknown)[] = [];

@@ -1,18 +1,23 @@
+import { once } from 'node:events';
+import { request as httpRequest } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ArchiveStatus } from '../../../contract/backup.js';
+import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
+import type { Backup } from '../../../contract/backups/catalog.js';
 import type { ReplicationPosition } from '../../../redis/info.js';
 import { SourceLink } from '../../replication/source-link.js';
-import { Backoff } from '../../runtime/retry.js';
-import { folderOf } from '../catalog.js';
-import type { Store } from '../store.js';
-import { archiveIn, segmentsIn } from './contents.js';
-import { timeText } from './coverage.js';
-import type { ArchiverOptions } from './options.js';
-import { Recorder } from './recorder.js';
-import type { Segment } from './segments.js';
-import { findStartPoint } from './start-point.js';
+import { sendRequest, serveStatus } from '../../runtime/http.js';
+import type { Logger } from '../../runtime/log.js';
+import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
+import { Backoff, retry } from '../../runtime/retry.js';
+import { folderOf, readIncarnation } from '../catalog.js';
+import { replicaDumps } from '../dump.js';
+import type { BackupSource } from '../source.js';
+import { type Store, textOf } from '../store.js';
+import { takeBackup } from '../take.js';
+import { timeText, windowStart } from './coverage.js';
+import { findStartPoint, Recorder } from './recorder.js';
+import { archiveIn, type Segment, segmentsIn } from './segments.js';
 import { UploadQueue } from './upload-queue.js';
-import { WindowKeeper } from './window.js';
 
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
@@ -162,4 +167,121 @@ export class Archiver {
       }
     }
   }
+}
+
+export interface ArchiverOptions {
+  readonly topology: string;
+  readonly namespace: string;
+  readonly incarnation: string;
+  readonly source: BackupSource;
+  /** The bucket folder named after the topology. It has one subfolder for each namespace and data set ID. */
+  readonly root: Store;
+  readonly log: Logger<BackupEvent>;
+  /**
+   * How many bytes of compressed writes to keep in memory while the bucket is unavailable.
+   * @default - 64 MiB
+   */
+  readonly maxQueuedBytes?: number;
+}
+
+/**
+ * The minimum time between the dumps that the archiver takes after gaps in the archive. Each dump makes a replica fork.
+ */
+const MIN_DUMP_INTERVAL_MS = 10 * 60_000;
+
+/**
+ * Tracks the earliest time to which a point-in-time recovery is possible. Only the writes since the archive's last gap
+ * count. A restore replays these writes on top of a dump, so this class takes a dump if none was taken since the gap.
+ */
+class WindowKeeper {
+  /**
+   * The earliest restorable time, in seconds since 1970. Undefined until there is a dump from after the last gap in the
+   * archive.
+   */
+  start?: number;
+  /** The names of the backups from which `start` was computed. */
+  private backupNames = '';
+  private gaps = 0;
+
+  constructor(private readonly options: ArchiverOptions) {}
+
+  /** Clears `start` after a gap in the archive, so that a new recovery window begins with the next dump. */
+  reset(): void {
+    this.start = undefined;
+    this.gaps++;
+  }
+
+  /**
+   * Recomputes `start`, the earliest restorable time. Takes a backup if there is none on which the archived writes can
+   * be replayed.
+   * @param flush uploads everything that was recorded, and returns the last segment
+   */
+  async update(flush: () => Promise<Segment | undefined>): Promise<void> {
+    const { root, source, topology, namespace, incarnation, log } = this.options;
+    const backups = await this.updateStart(flush);
+    if (this.start !== undefined) return;
+    const isRecent = ({ time }: Backup) => Math.abs(Date.now() - Date.parse(time)) < MIN_DUMP_INTERVAL_MS;
+    if (backups.some((backup) => backup.forArchive && isRecent(backup))) return;
+    if ((await source.incarnation()) !== incarnation) return;
+    const { name } = await takeBackup(replicaDumps(source), root, { topology, namespace, forArchive: true });
+    log({ event: 'progress', message: `Took the backup ${name} to start a recovery window.` });
+    await this.updateStart(flush);
+  }
+
+  private async updateStart(flush: () => Promise<Segment | undefined>): Promise<readonly Backup[]> {
+    const { root, namespace, incarnation: id } = this.options;
+    const { gaps } = this;
+    const { backups } = await readIncarnation(root, { namespace, id });
+    const names = backups.map(({ name }) => name).join();
+    // Listing all segments is expensive, and the start only moves when backups come or go.
+    if (backups.length === 0 || (this.start !== undefined && names === this.backupNames)) return backups;
+    const last = await flush();
+    const segments = await segmentsIn(archiveIn(root.within(folderOf({ namespace, id }))));
+    if (gaps === this.gaps) this.start = last && windowStart(last, segments, backups);
+    this.backupNames = names;
+    return backups;
+  }
+}
+
+/** How long the last uploads may take after SIGTERM. This is shorter than the pod's grace period. */
+const SHUTDOWN_TIMEOUT_MS = 8000;
+const INCARNATION_POLL_MS = 1000;
+const STATUS_TIMEOUT_MS = 2000;
+
+/**
+ * Archives the topology's writes and serves HTTP probes until the pod is terminated. If the topology is recreated,
+ * archiving continues in a new folder.
+ */
+export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>, port: number): Promise<void> {
+  let archive: Archiver | undefined;
+  let isTerminating = false;
+  let problem = 'The archiver is starting.';
+  const status = (): ArchiveStatus => archive?.status ?? { problem };
+  const onError = ({ message }: Error) => {
+    if (message !== problem) options.log({ event: 'waiting', message });
+    problem = message;
+  };
+  const archiveForever = async () => {
+    while (!isTerminating) {
+      const incarnation = await retry(() => options.source.incarnation(), { delayMs: INCARNATION_POLL_MS, onError });
+      archive = new Archiver({ ...options, incarnation });
+      await archive.run();
+      await archive.stop();
+      archive = undefined;
+    }
+  };
+  await serveStatus(port, status, archiveMetrics);
+  await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
+  isTerminating = true;
+  await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);
+}
+
+export function archiveMetrics({ problem }: ArchiveStatus): string {
+  const healthy = gauge('healthy', 'Whether recent writes can be restored.', flag(problem === undefined));
+  return renderMetrics('redis_sentinel_archive_', [healthy]);
+}
+
+export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {
+  const request = httpRequest({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS });
+  return JSON.parse(await textOf(await sendRequest(request)));
 }

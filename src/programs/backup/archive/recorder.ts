@@ -1,7 +1,9 @@
-import type { ReplicationPosition } from '../../../redis/info.js';
+import { queryInfo } from '../../../redis/client.js';
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { type Info, includesHistory, positionIn, type ReplicationPosition } from '../../../redis/info.js';
 import { CommandFramer, type Frame } from '../../replication/framer.js';
 import type { SourceLink } from '../../replication/source-link.js';
-import { OpenSegment } from './open-segment.js';
+import type { BackupSource } from '../source.js';
 import type { Segment } from './segments.js';
 
 /**
@@ -108,4 +110,101 @@ export class Recorder {
     if (now - firstWriteAt >= SEGMENT_MS || now - startedAt >= IDLE_SEGMENT_MS) this.cut();
     this.link.acknowledge(this.position.offset);
   }
+}
+
+/**
+ * The prefix of a timestamp line, which gives the time of the commands that follow. Redis uses the same format in an
+ * append-only file with `aof-timestamp-enabled`.
+ */
+export const TIMESTAMP_PREFIX = '#TS:';
+
+/**
+ * A part of the replication stream that is still being recorded. It has the format of an append-only file, with a
+ * timestamp before the first command of each second.
+ */
+class OpenSegment {
+  private readonly pieces: Buffer[] = [];
+  private second = 0;
+  /** The size of the recorded commands in bytes, without the timestamps. */
+  bytes = 0;
+  /** The time at which the first write arrived, in ms since 1970. */
+  firstWriteAt?: number;
+
+  /** @param startedAt when recording started, in ms since 1970 */
+  constructor(
+    readonly startedAt: number,
+    readonly start: Pick<Segment, 'replicationId' | 'from' | 'isFirst' | 'flush'>,
+  ) {}
+
+  /** Appends one command or one whole transaction. */
+  add(pieces: readonly Buffer[], now: number): void {
+    const second = Math.floor(now / 1000);
+    if (second !== this.second) this.pieces.push(Buffer.from(`${TIMESTAMP_PREFIX}${second}\r\n`));
+    this.second = second;
+    for (const piece of pieces) {
+      this.pieces.push(piece);
+      this.bytes += piece.length;
+    }
+  }
+
+  /**
+   * Returns the description and the content of the finished segment.
+   * @returns undefined if nothing was recorded
+   */
+  finish(now: number): { readonly segment: Segment; readonly content: Buffer } | undefined {
+    if (this.bytes === 0) return undefined;
+    const begin = Math.floor(this.startedAt / 1000);
+    const end = Math.max(begin, Math.floor(now / 1000));
+    return {
+      segment: { ...this.start, to: this.start.from + this.bytes, begin, end },
+      content: Buffer.concat(this.pieces),
+    };
+  }
+}
+
+export interface StartPoint {
+  readonly endpoint: Endpoint;
+  readonly position: ReplicationPosition;
+  /** True if recording starts at the replica's current offset, because earlier writes are not available. */
+  readonly isFirst: boolean;
+}
+
+/**
+ * Chooses the replica and the position from which to record writes. It prefers a replica whose backlog still contains
+ * the position `previous`. Otherwise, recording starts at the current offset of any replica.
+ *
+ * The backlog is checked with `INFO` first, because a request for a missing position would make the replica fork for a
+ * full sync.
+ * @throws Error if no replica can be used at the moment
+ */
+export async function findStartPoint(
+  source: BackupSource,
+  previous: ReplicationPosition | undefined,
+): Promise<StartPoint> {
+  const position = previous && withCurrentReplicationId(previous, await queryInfo(await source.master()));
+  let fallback: StartPoint | undefined;
+  let isBehind = false;
+  for (const endpoint of await source.replicas()) {
+    const info = await queryInfo(endpoint);
+    if (info.get('repl_backlog_active') !== '1') continue;
+    const { replicationId, offset } = positionIn(info);
+    const backlogStart = Number(info.get('repl_backlog_first_byte_offset'));
+    if (position?.replicationId === replicationId && position.offset + 1 >= backlogStart) {
+      if (position.offset <= offset) return { endpoint, position, isFirst: false };
+      isBehind = true;
+    }
+    fallback ??= { endpoint, position: { replicationId, offset }, isFirst: true };
+  }
+  if (isBehind) throw new Error('No replica has caught up with the last archived write yet.');
+  if (!fallback) throw new Error('No replica has a replication backlog.');
+  return fallback;
+}
+
+/**
+ * Converts a position to the master's current replication ID, which changes with a failover. Returns undefined if the
+ * position is not part of the master's replication history.
+ */
+function withCurrentReplicationId(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
+  const { replicationId } = positionIn(master);
+  return includesHistory(master, position) ? { ...position, replicationId } : undefined;
 }

@@ -1,6 +1,6 @@
 import { Untranslatable } from '../../replication/engine.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
-import { InvalidCopy } from '../../replication/verify-copy.js';
+import { InvalidCopy } from '../../replication/receiving-topology.js';
 
 /** Thrown if the backup cannot be restored into this target. Retrying does not help. */
 export class BadBackup extends Error {}

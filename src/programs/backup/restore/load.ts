@@ -1,19 +1,18 @@
 import { createHash } from 'node:crypto';
-import { queryInfo } from '../../../redis/client.js';
+import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { totalKeys } from '../../../redis/info.js';
-import { commandTable } from '../../replication/command-table.js';
 import { engineOf, type RunningEngine } from '../../replication/engine.js';
-import { newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
+import { FeedServer, LinkClosed, newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
 import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
-import { CommandTranslator } from '../../replication/translate-command.js';
-import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/verify-copy.js';
+import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/receiving-topology.js';
+import { CommandTranslator, commandTable } from '../../replication/translate-command.js';
+import { retry } from '../../runtime/retry.js';
 import { BadBackup, classify } from './bad-backup.js';
 import { type Folder, type LoadableLog, Replay } from './replay.js';
-import { withSharedFork } from './shared-fork.js';
 
 /** A read-only view of a backup in the bucket, with the fields that are needed to load it into a server. */
 export interface Loadable {
@@ -161,5 +160,75 @@ function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: numb
   const expected = manifest?.exactKeys ? manifest.keys : counted;
   if (expected !== undefined && loaded !== expected) {
     throw new BadBackup(`The server loaded ${loaded} keys, but the backup has ${expected}.`);
+  }
+}
+
+/**
+ * The longest time that the head delays its fork while it waits for all its replicas to request a full sync. Replicas
+ * reconnect once a second, so the wait is shorter unless a replica is down.
+ */
+const MAX_DELAY_SECONDS = 5;
+
+/**
+ * Runs `load` while the head delays full syncs, so that one fork serves all its replicas. Without the delay
+ * (`repl-diskless-sync-delay`), the second replica would wait until the first has received the whole dump.
+ * @param servers the head, followed by its replicas
+ * @throws Error - if the delay cannot be removed afterwards. It must not stay set once the head is the master.
+ */
+async function withSharedFork<T>(servers: readonly Endpoint[], load: () => Promise<T>): Promise<T> {
+  const [head, ...replicas] = servers;
+  if (!head || replicas.length < 2) return load();
+  await setSyncDelay(head, MAX_DELAY_SECONDS, replicas.length);
+  const result = await load().catch(async (error: Error) => {
+    // The load's error is the one to report, and the next attempt removes the delay.
+    await setSyncDelay(head, 0, 0).catch(() => {});
+    throw error;
+  });
+  await setSyncDelay(head, 0, 0);
+  return result;
+}
+
+function setSyncDelay(head: Endpoint, seconds: number, replicas: number) {
+  const settings = ['repl-diskless-sync-delay', `${seconds}`, 'repl-diskless-sync-max-replicas', `${replicas}`];
+  return query(head, 'CONFIG', 'SET', ...settings);
+}
+
+const LOOPBACK = '127.0.0.1';
+const START_TIMEOUT_MS = 60_000;
+/**
+ * The `repl-timeout` of the restore test's disposable server. It is so high that a slow download never times out. The
+ * test can therefore treat a closed replication link as a sign that the server has exited.
+ */
+const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
+
+/**
+ * Restores a backup into a disposable server on this host, in the same way as into a topology. This replaces the
+ * server's data.
+ * @param allowFunctions whether archived commands may load Redis functions. True by default, because this server holds
+ *   no credentials and has no clients.
+ * @throws BadBackup - if the backup cannot be restored
+ * @throws Error - if the test failed for a reason other than the backup
+ */
+export async function loadIntoScratchServer(
+  backup: Loadable,
+  server: Endpoint,
+  allowFunctions = true,
+): Promise<LoadResult> {
+  const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
+  await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
+  const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });
+  const connect = async () => {
+    await query(server, 'REPLICAOF', LOOPBACK, String(feed.port));
+    return feed.accept(AbortSignal.timeout(START_TIMEOUT_MS));
+  };
+  try {
+    const loaded = await loadBackup(backup, { servers: [server], connect, allowFunctions });
+    await query(server, 'REPLICAOF', 'NO', 'ONE');
+    return loaded;
+  } catch (error) {
+    if (!(error instanceof LinkClosed)) throw error;
+    throw new BadBackup("The server exited while it loaded the backup. See the log of the container 'server'.");
+  } finally {
+    feed.close();
   }
 }

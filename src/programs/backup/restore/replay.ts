@@ -1,11 +1,10 @@
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, type Gunzip } from 'node:zlib';
 import { HEARTBEAT_HEADER } from '../../../contract/site.js';
-import type { CommandTable } from '../../replication/command-table.js';
 import { ANNOTATION, CommandFramer, type Frame } from '../../replication/framer.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
-import type { CommandTranslator } from '../../replication/translate-command.js';
-import { TIMESTAMP_PREFIX } from '../archive/open-segment.js';
+import type { CommandTable, CommandTranslator } from '../../replication/translate-command.js';
+import { TIMESTAMP_PREFIX } from '../archive/recorder.js';
 import { dayOf, nameOf, type Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
 

@@ -3,7 +3,7 @@ import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
 import { certificateReader } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';
-import { toExternal, toRelay } from './address-maps.js';
+import { toExternal, toRelay } from './addresses.js';
 import { Front } from './front.js';
 
 /**

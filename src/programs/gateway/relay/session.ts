@@ -1,7 +1,9 @@
 import { connect, type OnReadOpts, Socket, type TcpNetConnectOpts } from 'node:net';
+import { ask } from '../../../redis/connection.js';
 import { encode } from '../../../redis/encode.js';
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { LIMITS } from '../../../redis/parser.js';
 import type { RelaySession } from '../drive/host.js';
-import { BudgetedReader, type BufferBudget } from './reader.js';
 
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
@@ -171,4 +173,132 @@ function withReadBuffer(accepted: Socket, onread: OnReadOpts): Socket {
   Reflect.set(accepted, '_handle', null);
   // The listener counts the connection until the original socket is destroyed.
   return new Socket(options).once('close', () => accepted.destroy());
+}
+
+/** All sockets read into this buffer. Copying the data out of it is cheaper than allocating a buffer for each read. */
+const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
+/** A socket with no buffered data can always read this much, so other clients can never block it. */
+const SMALL_READ = READ_BUFFER.subarray(0, 2048);
+const MAX_SOCKET_BYTES = 1024 * 1024;
+/** The share of the free budget that one socket may use. Clients that do not read therefore leave some for others. */
+const FREE_SHARE = 1 / 8;
+
+/** The bytes that the buffers of all sessions may use together, not counting one small read for each socket. */
+export interface BufferBudget {
+  readonly limit: number;
+  used: number;
+}
+
+/**
+ * Reads from a socket within a shared budget. The size of a read must be chosen before its data arrives, and thousands
+ * of sockets can receive data at once. So reads are small, and a larger one is reserved only if more data is likely.
+ */
+class BudgetedReader {
+  readonly socket: Socket;
+  /** The bytes that were read and not yet freed. */
+  bytes = 0;
+  private reserved = 0;
+  private isPaused = false;
+
+  /** @param isBlocked whether the receiver cannot take more data. Call `update()` if the result changes. */
+  constructor(
+    private readonly budget: BufferBudget,
+    open: (onread: OnReadOpts) => Socket,
+    onData: (chunk: Buffer) => void,
+    private readonly isBlocked: () => boolean,
+  ) {
+    this.socket = open({
+      buffer: () => (this.reserved > 0 ? READ_BUFFER.subarray(0, this.reserved) : SMALL_READ),
+      callback: (length, buffer) => {
+        this.reserve(0);
+        this.bytes += length;
+        budget.used += length;
+        onData(Buffer.from(READ_BUFFER.subarray(0, length)));
+        this.update();
+        if (length === buffer.length && !this.isPaused) this.reserve(Math.min(this.allowance, READ_BUFFER.length));
+        return true;
+      },
+    });
+    this.socket.once('close', () => this.reserve(0));
+  }
+
+  /** Writes a chunk that was read here, and frees its bytes once the kernel has accepted them. */
+  passOn(chunk: Buffer, receiver: Socket): void {
+    receiver.write(chunk);
+    // Most writes complete at once. A callback for each of them would cost CPU time.
+    if (receiver.writableLength === 0) this.free(chunk.length);
+    else receiver.write('', () => this.free(chunk.length));
+  }
+
+  /** Returns bytes to the budget. */
+  free(bytes: number): void {
+    // The callbacks of pending writes still run after a closed session has freed all its bytes.
+    const freed = Math.min(bytes, this.bytes);
+    this.bytes -= freed;
+    this.budget.used -= freed;
+    if (this.isPaused) this.update();
+  }
+
+  /** Pauses or resumes reading. */
+  update(): void {
+    const mustPause = this.isBlocked() || (this.bytes > 0 && this.allowance < SMALL_READ.length);
+    if (mustPause === this.isPaused) return;
+    this.isPaused = mustPause;
+    if (mustPause) this.socket.pause();
+    else this.socket.resume();
+  }
+
+  private get allowance(): number {
+    return Math.min(MAX_SOCKET_BYTES, Math.floor((this.budget.limit - this.budget.used) * FREE_SHARE)) - this.bytes;
+  }
+
+  private reserve(bytes: number): void {
+    const reserved = bytes > SMALL_READ.length ? bytes : 0;
+    this.budget.used += reserved - this.reserved;
+    this.reserved = reserved;
+  }
+}
+
+const MIN_INTERVAL_MS = 1000;
+/**
+ * Multiplied by the number of clients, this gives the interval between `CLIENT LIST` commands. The command blocks the
+ * server for microseconds per client, so it takes far less than 1% of the server's time.
+ */
+const INTERVAL_PER_SESSION_MS = 10;
+/** The size limit for the reply to `CLIENT LIST`. It is enough for 10,000 clients at about 500 bytes each. */
+const LIST_LIMITS = { ...LIMITS, replyBytes: 8 * 1024 * 1024 };
+
+/**
+ * Finds the relay's clients that are replicas or run `MONITOR`. These clients receive a copy (an echo) of the commands
+ * that the relay sends to confirm replies. Confirming an echo at once would cause another echo, in an endless loop.
+ *
+ * The relay cannot read encrypted requests, so this class asks the server with `CLIENT LIST`. It uses a separate
+ * connection, because an oversized reply must not close a `ServerLink`.
+ */
+export class EchoDetector {
+  private dueAt = 0;
+
+  constructor(
+    private readonly sessions: ReadonlySet<Session>,
+    private readonly endpoint: () => Endpoint,
+  ) {}
+
+  /**
+   * Updates `isEchoing` of all sessions in the background, unless that was done recently. A failure changes nothing.
+   */
+  check(): void {
+    const now = performance.now();
+    if (now < this.dueAt) return;
+    this.dueAt = now + Math.max(MIN_INTERVAL_MS, this.sessions.size * INTERVAL_PER_SESSION_MS);
+    this.update().catch(() => {});
+  }
+
+  private async update(): Promise<void> {
+    const clients = await ask(this.endpoint(), ['CLIENT', 'LIST'], MIN_INTERVAL_MS, LIST_LIMITS);
+    if (clients.kind !== 'reply') return;
+    // A monitor has the flag O, and a replica the flag S.
+    const matches = String(clients.reply).matchAll(/^id=\d+ addr=(\S+) .*? flags=\w*[OS]/gm);
+    const echoing = new Set([...matches].map(([, address]) => address));
+    for (const session of this.sessions) session.isEchoing = echoing.has(session.source);
+  }
 }

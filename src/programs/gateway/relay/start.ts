@@ -1,17 +1,21 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { isRelaySource, type RelayAccess, type RelayEvent } from '../../../contract/relay.js';
+import {
+  CLOSE_REASONS,
+  type CloseReason,
+  isRelaySource,
+  RELAY_SOURCE_PREFIX,
+  type RelayAccess,
+  type RelayEvent,
+} from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import type { Logger } from '../../runtime/log.js';
-import { gauge, type MetricFamily } from '../../runtime/metrics.js';
+import { counter, gauge, Histogram, type MetricFamily } from '../../runtime/metrics.js';
 import type { RelayPort } from '../drive/host.js';
 import { Relay } from '../drive/relay.js';
-import { EchoDetector } from './echo-detector.js';
-import { RelayReport } from './report.js';
 import { peerView, relayEndpoint, ServerLink } from './server-link.js';
-import { Session, type SessionOwner } from './session.js';
-import { sourceAddress } from './source-address.js';
+import { EchoDetector, Session, type SessionOwner } from './session.js';
 
 /**
  * The TCP keepalive time for client connections. The relay must detect dead clients itself, because the server's
@@ -109,4 +113,62 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
       relay.close();
     },
   };
+}
+
+const LOG_INTERVAL_MS = 1000;
+
+/**
+ * Collects the relay's metrics: how long replies were held, and how many client connections were closed. Also logs why
+ * they were closed.
+ */
+class RelayReport {
+  private readonly latency = new Histogram([0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.5, 2.5]);
+  private readonly closedCounts = new Map<CloseReason, number>();
+  private readonly loggedAt = new Map<CloseReason, number>();
+
+  constructor(private readonly log: Logger<RelayEvent>) {}
+
+  confirmed(seconds: number): void {
+    this.latency.observe(seconds);
+  }
+
+  closed(reason: CloseReason, connections: number, cause: string): void {
+    if (connections === 0) return;
+    this.closedCounts.set(reason, (this.closedCounts.get(reason) ?? 0) + connections);
+    const now = performance.now();
+    if (now - (this.loggedAt.get(reason) ?? -Infinity) < LOG_INTERVAL_MS) return;
+    this.loggedAt.set(reason, now);
+    this.log({ event: 'connections-closed', reason, message: `Closed client connections (${connections}): ${cause}.` });
+  }
+
+  get metrics(): MetricFamily[] {
+    return [
+      this.latency.family(
+        'relay_confirmation_seconds',
+        'Time that replies waited for the replicas to confirm them (the longest wait in each batch).',
+      ),
+      counter(
+        'relay_closed_connections_total',
+        'Client connections that the relay closed, by reason.',
+        CLOSE_REASONS.map((reason) => [{ reason }, this.closedCounts.get(reason) ?? 0]),
+      ),
+    ];
+  }
+}
+
+/**
+ * How many connections the relay opens from one loopback source address before it moves on to the next address.
+ *
+ * A single address would run out of ports at 470 connections per second, because a bound socket cannot reuse a port in
+ * TIME_WAIT.
+ *
+ * The address should still change rarely. The Sentinels register a replica that connects through the relay once for
+ * each address.
+ */
+const CONNECTIONS_PER_ADDRESS = 5000;
+const ADDRESSES = 128;
+
+/** Returns the source address of the relay's nth connection to its server, counted from 0. */
+function sourceAddress(connection: number): string {
+  return `${RELAY_SOURCE_PREFIX}${1 + (Math.floor(connection / CONNECTIONS_PER_ADDRESS) % ADDRESSES)}`;
 }

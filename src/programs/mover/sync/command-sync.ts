@@ -1,13 +1,15 @@
-import { Untranslatable } from '../../replication/engine.js';
+import { queryInfo } from '../../../redis/client.js';
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { engineOf, Untranslatable } from '../../replication/engine.js';
+import { CommandFramer, Frame } from '../../replication/framer.js';
 import type { SourceLink } from '../../replication/source-link.js';
-import type { CommandTranslator } from '../../replication/translate-command.js';
+import { CommandTranslator, commandTable } from '../../replication/translate-command.js';
 import type { Task } from '../../runtime/task.js';
+import { ByteClient } from '../byte-client.js';
 import type { Checkpoint, StreamPosition } from '../decide/sync-plan.js';
+import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
-import { CommandQueue } from './command-queue.js';
-import { DirtyKeys, keyId } from './dirty-keys.js';
-import type { KeyFinder } from './key-finder.js';
-import type { KeyReader } from './key-reader.js';
+import { DirtyKeys, KeyFinder, KeyReader, keyId } from './keys.js';
 import { offsetOfWriter, type Sync } from './session.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
@@ -41,7 +43,7 @@ const CHECKPOINT_INTERVAL_MS = 1000;
  * To repair a dirty key, the mover reads its whole value from the master, together with the master's replication
  * offset. It writes the value to the copy once it has forwarded the stream up to that offset.
  */
-export class CommandSync implements Sync {
+class CommandSync implements Sync {
   private readonly queue: CommandQueue;
   private readonly dirty = new DirtyKeys();
   refusals: readonly string[] = [];
@@ -180,4 +182,118 @@ export class CommandSync implements Sync {
     this.options.task.signal.throwIfAborted();
     if (this.isFrozen) throw new Error('The copy is frozen.');
   }
+}
+
+type StreamOptions = Pick<CommandSyncOptions, 'link' | 'checkpoint' | 'sink' | 'task'>;
+
+/**
+ * Starts forwarding commands to `follower`, the server that holds the copy. Also connects to the master that accepts
+ * writes. If a command cannot be replayed, its keys are read from that master instead.
+ */
+export async function startCommandSync(roles: Roles, follower: Endpoint, options: StreamOptions): Promise<CommandSync> {
+  const writer = options.task.own(new ByteClient(await roles.writer.masterEndpoint()));
+  const engine = engineOf(await queryInfo(follower));
+  const [{ known }, finder, reader] = await Promise.all([
+    commandTable(follower),
+    KeyFinder.at(writer),
+    KeyReader.between(writer, engine),
+  ]);
+  return new CommandSync({ ...options, translator: new CommandTranslator(engine, known), finder, reader });
+}
+
+/**
+ * Returns the position from which copying continues after a dump has been loaded. The selected database comes from the
+ * dump's header field `repl-stream-db`.
+ */
+export function checkpointOfDump(link: SourceLink, aux: ReadonlyMap<string, string>): Checkpoint {
+  const position = { ...link.position, database: Math.max(0, Number(aux.get('repl-stream-db') ?? 0)) };
+  return { applied: position, clean: position };
+}
+
+/** A whole command of the replication stream. */
+export interface StreamCommand {
+  readonly frame: Frame;
+  /** The position after the command. */
+  readonly end: StreamPosition;
+}
+
+/** Reading from the source pauses while this many bytes are queued. */
+const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
+
+/**
+ * The maximum number of commands in a batch. Each batch runs as one transaction, during which the receiving server
+ * serves no other client.
+ */
+const MAX_BATCH_COMMANDS = 2000;
+const MAX_BATCH_BYTES = 1024 * 1024;
+
+/** Buffers the commands of a replication stream, and returns them in batches that never split a transaction. */
+class CommandQueue {
+  private readonly commands: StreamCommand[] = [];
+
+  constructor(
+    private readonly start: StreamPosition,
+    private readonly task: Task,
+  ) {}
+
+  get isEmpty(): boolean {
+    return this.commands.length === 0;
+  }
+
+  /** Fills the queue until the link fails. */
+  async read(link: SourceLink): Promise<void> {
+    const { commands, task } = this;
+    const framer = new CommandFramer();
+    const parts: Frame[] = [];
+    const transaction: StreamCommand[] = [];
+    let { replicationId, offset, database } = this.start;
+    for await (const chunk of link.stream()) {
+      for (const part of framer.push(chunk)) {
+        parts.push(part);
+        if (!part.isLast) continue;
+        const frame = joined(parts.splice(0));
+        offset += frame.bytes.length;
+        if (frame.name === 'SELECT') database = Number(frame.args[1]);
+        transaction.push({ frame, end: { replicationId, offset, database } });
+        if (transaction[0]?.frame.name === 'MULTI' && frame.name !== 'EXEC') continue;
+        for (const command of transaction.splice(0)) commands.push(command);
+      }
+      task.notify();
+      await task.until(() => (commands.at(-1)?.end.offset ?? 0) - (commands[0]?.end.offset ?? 0) < MAX_QUEUED_BYTES);
+    }
+  }
+
+  /** Removes and returns the next batch. It contains no command that ends after the replication offset `limit`. */
+  take(limit: number): StreamCommand[] {
+    let count = 0;
+    let bytes = 0;
+    let isInTransaction = false;
+    for (const { frame, end } of this.commands) {
+      const isFull = count >= MAX_BATCH_COMMANDS || bytes >= MAX_BATCH_BYTES;
+      if (end.offset > limit || (isFull && !isInTransaction)) break;
+      count++;
+      bytes += frame.bytes.length;
+      if (frame.name === 'MULTI' || frame.name === 'EXEC') isInTransaction = frame.name === 'MULTI';
+    }
+    this.task.notify();
+    return this.commands.splice(0, count);
+  }
+}
+
+/**
+ * Joins the frames of a large command into one frame. `CommandFramer` splits large commands, but the mover needs the
+ * whole command to find its keys.
+ */
+function joined(parts: readonly Frame[]): Frame {
+  const [first] = parts as [Frame];
+  if (parts.length === 1) return first;
+  const bytes = Buffer.concat(parts.map((part) => part.bytes));
+  const bounds: number[] = [];
+  for (let at = bytes.indexOf('\n') + 1; at < bytes.length; ) {
+    const start = bytes.indexOf('\n', at) + 1;
+    const end = start + Number.parseInt(bytes.toString('latin1', at + 1, start), 10);
+    bounds.push(start, end);
+    at = end + 2;
+  }
+  return new Frame(first.name, bytes, true, true, bounds);
 }

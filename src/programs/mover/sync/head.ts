@@ -1,11 +1,9 @@
 import type { LoadRecord } from '../../../contract/receiving.js';
 import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { FeedServer } from '../../replication/feed-server.js';
-import type { ReceivingTopology } from '../../replication/receiving-topology.js';
-import type { ReplicaLink } from '../../replication/replica-link.js';
+import { FeedServer, type ReplicaLink } from '../../replication/feed-server.js';
+import { errorCount, InvalidCopy, type ReceivingTopology } from '../../replication/receiving-topology.js';
 import { NeedsTranslation } from '../../replication/stream-mirror.js';
-import { errorCount, InvalidCopy } from '../../replication/verify-copy.js';
 import { type Task, withTimeout } from '../../runtime/task.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 import type { MoverOptions } from '../roles.js';

@@ -1,28 +1,34 @@
 import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { canResume, type Info, positionIn, type ReplicationPosition, totalKeys } from '../../../redis/info.js';
+import {
+  canResume,
+  hashesWithFieldTtls,
+  type Info,
+  positionIn,
+  type ReplicationPosition,
+  totalKeys,
+} from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
 import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
 import { convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
+import { errorCount } from '../../replication/receiving-topology.js';
 import { SourceLink, SyncRefused } from '../../replication/source-link.js';
-import { NeedsTranslation } from '../../replication/stream-mirror.js';
-import { errorCount } from '../../replication/verify-copy.js';
+import { NeedsTranslation, StreamMirror } from '../../replication/stream-mirror.js';
 import { retry } from '../../runtime/retry.js';
 import type { Task } from '../../runtime/task.js';
 import { ByteClient } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
+import { isCommandUnavailable } from '../commands.js';
 import { whyNotReceive } from '../decide/advice.js';
-import { isCommandUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
-import { ChangedKeys } from './changes.js';
+import type { ServerConnection } from '../side.js';
+import { checkpointOfDump, startCommandSync } from './command-sync.js';
 import { type HeadConnector, type HeadLink, ReceivingFollower } from './head.js';
-import { KeyReader } from './key-reader.js';
-import { KeySync } from './key-sync.js';
-import { LinkSink } from './link-sink.js';
-import { MirrorSync } from './mirror-sync.js';
-import { NeedsOperator, type SessionOptions, type Sync, type SyncSession } from './session.js';
-import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
+import { ChangedKeys, KeySync } from './key-sync.js';
+import { KeyReader } from './keys.js';
+import { NeedsOperator, offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
+import { LinkSink } from './sink.js';
 
 /** The state of both sides at the start of an attempt to sync. */
 interface Attempt extends SessionOptions {
@@ -241,4 +247,15 @@ async function openSource(
  */
 function mishandledCommands({ family, hasFieldTtls }: RunningEngine): string[] {
   return family === 'redis' && hasFieldTtls ? ['HPERSIST'] : [];
+}
+
+/** Copies a migration's writes without translating them. */
+class MirrorSync extends StreamMirror implements Sync {
+  readonly keysBehind = 0;
+  readonly refusals = [];
+
+  async catchUp(writer: ServerConnection): Promise<void> {
+    const offset = await offsetOfWriter(writer, this.source.position.replicationId);
+    await this.task.until(() => this.offset >= offset);
+  }
 }

@@ -1,7 +1,12 @@
-import type { Frame } from '../../replication/framer.js';
-import type { Checkpoint } from '../decide/sync-plan.js';
-import type { KeyRef } from './key-finder.js';
-import type { KeyCopy } from './key-reader.js';
+import { type Argument, encodeCommands } from '../../../redis/encode.js';
+import type { Reply } from '../../../redis/outcome.js';
+import type { ReplicaLink } from '../../replication/feed-server.js';
+import { CommandFramer, type Frame } from '../../replication/framer.js';
+import { quoteKey } from '../../replication/rdb/refusals.js';
+import { type ByteClient, errorIn, ServerError } from '../byte-client.js';
+import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
+import { MARKER_KEY, type Marker } from '../marker.js';
+import type { KeyCopy, KeyRef } from './keys.js';
 
 /** A command of the replication stream that changes data. */
 export interface StreamWrite {
@@ -24,4 +29,147 @@ export interface Sink {
   apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>>;
   /** Replaces a key in the copy. Returns the server's error if it refuses the value. */
   replace(copy: KeyCopy): Promise<string | undefined>;
+}
+
+/**
+ * Sends commands to the head over its replication link. A replica never expires keys by itself, so a delayed command
+ * has the same effect there as it had on the source.
+ */
+export class LinkSink implements Sink {
+  /**
+   * The position in the source's replication stream up to which commands have been sent. Valid only while the link is
+   * open.
+   */
+  checkpoint?: Checkpoint;
+
+  constructor(readonly link: ReplicaLink) {
+    link.keepAlive();
+  }
+
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
+    this.checkpoint = checkpoint;
+    const parts = writes.flatMap(({ database, bytes }, index) =>
+      database === writes[index - 1]?.database ? [bytes] : [encodeCommands([['SELECT', String(database)]]), bytes],
+    );
+    if (parts.length > 0)
+      await this.link.write(Buffer.concat([encodeCommands([['MULTI']]), ...parts, encodeCommands([['EXEC']])]));
+    return new Set();
+  }
+
+  async replace({ database, commands }: KeyCopy): Promise<undefined> {
+    await this.send([['SELECT', String(database)], ...commands]);
+  }
+
+  send(commands: readonly (readonly Argument[])[]): Promise<void> {
+    return this.link.write(encodeCommands(commands));
+  }
+}
+
+/**
+ * Sends commands to a master as an ordinary client. Each transaction also stores the checkpoint (the position from
+ * which copying resumes) in the key `MARKER_KEY`.
+ */
+export class MasterSink implements Sink {
+  /** @param client a connection that already watches `MARKER_KEY`, so that a write by another client is detected */
+  constructor(
+    private readonly client: ByteClient,
+    private readonly marker: Marker,
+    private readonly probes: ExpiryProbes,
+    private readonly evictions: EvictionCount,
+  ) {}
+
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
+    // MARKER_KEY is deleted first, so that SWAPDB cannot move it to another database.
+    const commands: Argument[][] = [
+      ['SELECT', '0'],
+      ['DEL', MARKER_KEY],
+    ];
+    const checks = writes.map((write, index) => {
+      if (write.database !== (writes[index - 1]?.database ?? 0)) commands.push(['SELECT', String(write.database)]);
+      const start = commands.length;
+      for (const probe of this.probes.before(write)) commands.push(probe);
+      const probesEnd = commands.length;
+      commands.push(...commandsOf(write));
+      return { write, start, probesEnd, end: commands.length };
+    });
+    commands.push(
+      ['SELECT', '0'],
+      ['SET', MARKER_KEY, this.marker.encode({ ...checkpoint, evictions: this.evictions })],
+    );
+    const replies = await this.execute(commands);
+    const suspects = checks.filter(({ write, start, probesEnd, end }) => {
+      const error = errorIn(replies.slice(start, end));
+      if (error !== undefined && write.keys.length === 0) throw new Error(`${write.frame.name} failed: ${error}`);
+      return error !== undefined || replies.slice(start, probesEnd).includes(0);
+    });
+    return new Set(suspects.map(({ write }) => write));
+  }
+
+  async replace({ database, key, commands }: KeyCopy): Promise<string | undefined> {
+    // Skip MARKER_KEY. Every transaction overwrites it anyway, and it is watched, so writing it here would cancel the
+    // next transaction.
+    if (database === 0 && String(key) === MARKER_KEY) return undefined;
+    try {
+      await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.execute(command)));
+      return undefined;
+    } catch (error) {
+      if (error instanceof ServerError) return `The key ${quoteKey(key)} cannot be copied. ${error.message}`;
+      throw error;
+    }
+  }
+
+  private async execute(commands: readonly Argument[][]): Promise<readonly Reply[]> {
+    const { client } = this;
+    const [replies] = await Promise.all([client.tryTransaction(commands), client.ask('WATCH', MARKER_KEY)]);
+    if (replies === null) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
+    // Commands after a failed SELECT have run in the wrong database.
+    const failed = commands.findIndex(([name], index) => name === 'SELECT' && errorIn(replies[index] ?? null));
+    if (failed < 0) return replies;
+    await client.ask('DEL', MARKER_KEY);
+    throw new Error(`The destination of the copy has no database ${commands[failed]?.[1]}.`);
+  }
+}
+
+function commandsOf({ frame, bytes }: TranslatedWrite): Buffer[][] {
+  return bytes === frame.bytes ? [frame.args] : new CommandFramer().push(bytes).map(({ args }) => args);
+}
+
+/** The commands that have the same effect whether or not their keys exist. */
+const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE']);
+const CHANGES_FIELD_TTLS = /^H(PERSIST|P?EXPIRE(AT)?|GETEX)$/;
+
+/**
+ * Detects writes whose key has already expired in the copy. The master that holds the copy expires keys by its own
+ * clock. If a forwarded command arrives after its key has expired, it can have a different effect than on the original.
+ * To detect this, `EXISTS` or `HEXISTS` (a probe) runs just before the write.
+ */
+export class ExpiryProbes {
+  /** @param hasFieldTtls whether any hash has fields with a TTL */
+  constructor(private hasFieldTtls: boolean) {}
+
+  /**
+   * Returns the `EXISTS` and `HEXISTS` commands to run just before a write. If one returns 0, the key or field may have
+   * expired in the copy. All keys of that write must then be copied again.
+   */
+  before({ frame, database, keys }: StreamWrite): Argument[][] {
+    const { name, args } = frame;
+    const options = name === 'SET' ? args.slice(3) : [];
+    const isOverwrite =
+      name === 'SET' ? !options.some((arg) => /^(XX|KEEPTTL|IF..)$/i.test(String(arg))) : OVERWRITES.has(name);
+    if (isOverwrite) return [];
+    const exists = keys.filter((key) => key.database === database).map(({ key }) => ['EXISTS', key]);
+    return [...exists, ...this.fieldsRead(name, args).map((field) => ['HEXISTS', args[1] as Buffer, field])];
+  }
+
+  private fieldsRead(name: string, args: readonly Buffer[]): Buffer[] {
+    if (name === 'HINCRBY') return this.hasFieldTtls ? args.slice(2, 3) : [];
+    if (name !== 'HSETEX' && !CHANGES_FIELD_TTLS.test(name)) return [];
+    const keyword = args.findIndex((arg, index) => index > 1 && /^FIELDS$/i.test(String(arg)));
+    const fields = args.slice(keyword + 2);
+    const keepsTtl = args.slice(2, keyword).some((arg) => /^KEEPTTL$/i.test(String(arg)));
+    this.hasFieldTtls ||= !keepsTtl;
+    if (name !== 'HSETEX') return fields;
+    const isConditional = keepsTtl || args.slice(2, keyword).some((arg) => /^FXX$/i.test(String(arg)));
+    return this.hasFieldTtls && isConditional ? fields.filter((_, index) => index % 2 === 0) : [];
+  }
 }

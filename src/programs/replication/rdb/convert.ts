@@ -2,13 +2,24 @@ import { isSameOrNewer, RDB_VERSION, type RunningEngine, readsRdbVersion, Untran
 import { databaseProblem } from '../preflight.js';
 import { checkChecksum, TailChecksum } from './checksum.js';
 import { Copier } from './copier.js';
-import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
+import {
+  CHECKSUM_BYTES,
+  encodeLength,
+  encodeTime,
+  MAGIC_BYTES,
+  OPCODE,
+  STREAM_TYPES,
+  TYPE,
+  UnknownRecord,
+} from './format.js';
+import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
 import { type Chunks, type DumpHeader, peekHeader } from './header.js';
+import { elementsOf } from './listpack.js';
 import { MalformedData } from './malformed.js';
 import type { Parsing } from './reader.js';
 import { readMetadata } from './records.js';
-import { refuseKey } from './refusals.js';
-import { translatedType, translateValue } from './translate-value.js';
+import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
+import { readModuleType, skipModuleFields, skipStream, skipValue } from './skip-value.js';
 
 export interface ConvertDumpOptions {
   /**
@@ -159,4 +170,63 @@ class DumpParser {
 function magicOf({ rdbVersion }: RunningEngine): string {
   const digits = String(rdbVersion).padStart(3, '0');
   return rdbVersion >= RDB_VERSION.valkey ? `VALKEY${digits}` : `REDIS0${digits}`;
+}
+
+/**
+ * Returns the RDB value type to which a value must be converted so that the target can load it. Returns `type` if no
+ * conversion is needed.
+ */
+export function translatedType(type: number, target: RunningEngine): number {
+  if (FIELD_TTL_TYPES.includes(type)) {
+    if (!target.hasFieldTtls) return TYPE.hash;
+    if (target.family === 'valkey') return TYPE.valkeyHashWithTtls;
+    return type === TYPE.valkeyHashWithTtls ? TYPE.hashWithTtls : type;
+  }
+  if (type <= target.newestType) return type;
+  if (STREAM_TYPES.includes(type)) return STREAM_TYPES.find((older) => older <= target.newestType) ?? type;
+  return type === TYPE.setListpack ? TYPE.set : type;
+}
+
+/**
+ * Copies a value, and rewrites it to its {@link translatedType}.
+ * @throws Untranslatable - if that would lose data
+ */
+export function* translateValue(copier: Copier, key: Buffer, type: number, target: RunningEngine): Parsing<void> {
+  const { reader } = copier;
+  const newType = translatedType(type, target);
+  if (type === TYPE.module) {
+    checkModuleType(target, yield* readModuleType(reader), key);
+    yield* skipModuleFields(reader);
+  } else if (FIELD_TTL_TYPES.includes(type)) {
+    if (newType === type) yield* readHashFields(reader, type, { field() {} });
+    else yield* copier.drop(rewriteHash(copier, key, type, target));
+  } else if (newType === type) {
+    yield* skipValue(reader, type);
+  } else if (type === TYPE.setListpack) {
+    const members = [...elementsOf(yield* copier.drop(reader.string()))];
+    copier.insert(encodeLength(members.length));
+    for (const member of members) copier.insertString(member);
+  } else {
+    yield* skipStream(reader, type, function* (since, section) {
+      if (since <= newType) yield* section;
+      else if (yield* copier.drop(section)) throw refuseKey(target, key, RELEASED_ENTRIES);
+    });
+  }
+}
+
+function* rewriteHash(copier: Copier, key: Buffer, type: number, target: RunningEngine): Parsing<void> {
+  const newType = translatedType(type, target);
+  // Redis stores each field's expiry time as its distance from this base time, plus one. With a base time of 1, the
+  // stored number equals the absolute time.
+  if (newType === TYPE.hashWithTtls) copier.insert(encodeTime(1));
+  yield* readHashFields(copier.reader, type, {
+    count: (fields) => copier.insert(encodeLength(fields)),
+    field(name, value, expiresAt) {
+      if (newType === TYPE.hash && expiresAt !== undefined) throw refuseKey(target, key, FIELD_TTLS);
+      if (newType === TYPE.hashWithTtls) copier.insert(encodeLength(expiresAt ?? 0));
+      copier.insertString(name);
+      copier.insertString(value);
+      if (newType === TYPE.valkeyHashWithTtls) copier.insert(encodeTime(expiresAt ?? -1));
+    },
+  });
 }

@@ -1,4 +1,4 @@
-import { crc64 } from './crc64.js';
+import { crc64 } from './checksum.js';
 import { CHECKSUM_BYTES, encodeLength } from './format.js';
 import { type Parsing, Reader } from './reader.js';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { BridgeStatus } from '../../../../src/contract/site.js';
-import { metricsOf } from '../../../../src/programs/bridge/metrics.js';
+import { metricsOf } from '../../../../src/programs/bridge/bridge.js';
 import { siteStatus } from '../../programs/bridge/status.js';
 import { alertsOf, dashboardQueries, groupsOf, MONITORED, metricsIn } from './support/monitored-topology.js';
 import { programOf } from './support/programs.js';

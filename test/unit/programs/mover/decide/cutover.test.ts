@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { runCutover } from '../../../../../src/programs/mover/cutover-steps.js';
 import { type CutoverStep, RECOVERY, startCutover } from '../../../../../src/programs/mover/decide/cutover.js';
-import { runCutover } from '../../../../../src/programs/mover/run-cutover.js';
 import { World } from './world.js';
 
 type Winner = 'source' | 'target';

@@ -1,10 +1,14 @@
 // Checks of authentication on every server and Sentinel.
 
 import { randomBytes } from 'node:crypto';
+import { checkServerIdentity, type PeerCertificate, type TLSSocket } from 'node:tls';
+import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
+import { dial } from '../../redis/endpoint.js';
 import type { CheckContext } from './check.js';
-import { connected } from './connection.js';
-import { checkEach } from './finding.js';
+import { connected, NoReply, noReplyMessage } from './connection.js';
+import { checkEach, Unhealthy } from './finding.js';
+import type { ProgramSettings } from './job-settings.js';
 import { knownServers } from './survey.js';
 
 /** Checks that a client without a password is rejected if a password is configured, and accepted otherwise. */
@@ -71,4 +75,56 @@ async function unexpectedReply(
   if (error === undefined) return expectedError && `${formatAddress(address)} accepts clients ${how}`;
   if (expectedError && error.startsWith(expectedError)) return undefined;
   return `${formatAddress(address)} replied '${error}' ${how}`;
+}
+
+// The certificate check, which runs only with TLS.
+
+const DAY_MS = 86_400_000;
+
+/** Checks that every server and Sentinel presents a trusted certificate that does not expire soon. */
+export async function certificates({ survey, settings }: CheckContext): Promise<string> {
+  const all = [...knownServers(await survey()), ...settings.sentinels];
+  const presented: PeerCertificate[] = [];
+  let first = Number.POSITIVE_INFINITY;
+  const check = async (address: Address): Promise<string | undefined> => {
+    const certificate = await certificateOf(address, settings);
+    presented.push(certificate);
+    const expiresAt = Date.parse(certificate.valid_to);
+    first = Math.min(first, expiresAt);
+    const days = (expiresAt - Date.now()) / DAY_MS;
+    return days < MIN_VALIDITY_DAYS
+      ? `the certificate of ${formatAddress(address)} expires in ${days.toFixed(1)} days, on ${day(expiresAt)}`
+      : undefined;
+  };
+  await checkEach(all, check, {
+    expected: `certificates that are valid for at least ${MIN_VALIDITY_DAYS} more days`,
+    fix: 'renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate',
+  });
+  const { externalHost } = settings;
+  if (externalHost !== undefined && presented.some((certificate) => checkServerIdentity(externalHost, certificate))) {
+    throw new Unhealthy(
+      `a certificate does not include ${externalHost}`,
+      "the host of 'access.external' in every certificate",
+      'add the host to the certificate in its Secret',
+    );
+  }
+  return `verified on ${all.length} servers and Sentinels; the earliest expiry is on ${day(first)}`;
+}
+
+function certificateOf({ host, port }: Address, { tls }: ProgramSettings): Promise<PeerCertificate> {
+  return new Promise((resolve, reject) => {
+    const socket = dial({ host, port, tls }) as TLSSocket;
+    const fail = (why: string) => reject(new NoReply(`${formatAddress({ host, port })}: ${why}`));
+    socket.setTimeout(OPERATION_TIMEOUT_MS, () => socket.destroy(new Error(noReplyMessage())));
+    socket.once('error', ({ message }) => fail(message));
+    socket.once('close', () => fail('the connection was closed'));
+    socket.once('secureConnect', () => {
+      resolve(socket.getPeerCertificate());
+      socket.destroy();
+    });
+  });
+}
+
+function day(ms: number): string {
+  return new Date(ms).toISOString().slice(0, 10);
 }
