@@ -1,7 +1,7 @@
 // The relay's real logic with simulated servers. There are no agents, so no fence hides a mistake of the relay.
 
 import { expect, it } from 'vitest';
-import { readRequest } from '../../src/simulator/model/reader.js';
+import { readRequest } from '../../src/simulator/model/clients.js';
 import type { RelayedRequest, SimulatedRelay } from '../../src/simulator/model/relay.js';
 import type { SimulatedServer } from '../../src/simulator/model/server.js';
 import { handleWrite } from '../../src/simulator/model/server-commands.js';
@@ -64,7 +64,7 @@ function topology(seed: number) {
     other.follow(heir);
     return heir;
   };
-  const staleReads = () => world.checks.violations.filter(({ invariant }) => invariant === 'a read is stale');
+  const staleReads = () => world.violations.filter(({ invariant }) => invariant === 'a read is stale');
   return { ledger, old, replicas, relay: relayOf(old), run, connect, load, cut, promote, staleReads };
 }
 

@@ -10,9 +10,9 @@ import { decidePassword } from '../../src/programs/agent/decide/password.js';
 import { decideRenewal, type RenewalObservation } from '../../src/programs/agent/decide/renewal.js';
 import { decideStaleVotes } from '../../src/programs/agent/decide/stale-votes.js';
 import type { Decide } from '../../src/programs/agent/drive/driver.js';
-import type { Invariant } from '../../src/simulator/model/checks.js';
+import type { Differences } from '../../src/simulator/model/agent.js';
+import type { Invariant } from '../../src/simulator/model/environment.js';
 import type { Setting, SettingOptions } from '../../src/simulator/model/setting.js';
-import type { Differences } from '../../src/simulator/model/world.js';
 import type { FaultKind } from '../../src/simulator/random/faults.js';
 
 /** A safeguard that is removed on purpose, to prove that the simulation detects its absence. */

@@ -84,8 +84,7 @@ const rules = [
   {
     name: 'no-cycles',
     comment: 'Move what both files need, including types, to a third file.',
-    // The simulated servers, pods and network refer to each other's types. Biome forbids cycles of values there too.
-    from: { path: '^src/', pathNot: '^src/simulator/model/' },
+    from: { path: '^src/' },
     to: { circular: true },
   },
   {

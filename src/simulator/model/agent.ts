@@ -1,5 +1,4 @@
-import type { Clock } from '../../programs/agent/common/clock.js';
-import { type AgentEvent, formatEvent } from '../../programs/agent/common/events.js';
+import { Clock } from '../../programs/agent/common/clock.js';
 import type {
   AgentReport,
   EngineProcess,
@@ -7,34 +6,37 @@ import type {
   ObservedState,
   PodConfig,
 } from '../../programs/agent/decide/observed-state.js';
+import type { decidePassword } from '../../programs/agent/decide/password.js';
+import type { decideRenewal } from '../../programs/agent/decide/renewal.js';
 import { HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
 import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
+import type { decideStaleVotes } from '../../programs/agent/decide/stale-votes.js';
 import {
+  type Decide,
   Driver,
   type DriverHost,
+  type DriverProps,
   type HostOrder,
   type MutableObservedState,
 } from '../../programs/agent/drive/driver.js';
 import { PasswordDriver } from '../../programs/agent/drive/password.js';
-import type { PeerConnectionEvents } from '../../programs/agent/drive/peer-connection.js';
 import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
 import { nextDue } from '../../programs/agent/drive/periodic.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
-import type { ConfirmationResult, ConnectionPurpose, Transport } from '../../programs/agent/drive/transport.js';
+import type { ConfirmationResult, Transport } from '../../programs/agent/drive/transport.js';
 import type { EpochRecord } from '../../programs/agent/protocol/state.js';
-import { SimulatedConnection, type SimulatedQuery } from './connection.js';
+import { AgentProcess, type AgentWorld, type SimulatedQuery } from './agent-process.js';
 import type { ScheduledEvent } from './events.js';
 import { execute } from './execute.js';
 import { SimulatedIncarnation } from './incarnation.js';
 import { SimulatedPeerNetwork } from './peer-network.js';
 import type { ContainerState, SimulatedPod } from './pod.js';
-import type { Process } from './process.js';
 import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
 import type { Sentinel } from './sentinel.js';
 import type { SimulatedServer } from './server.js';
+import type { SimulatedEngineSettings } from './setting.js';
 import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps.js';
-import type { Differences, World } from './world.js';
 
 /**
  * How long the agent collects changes before it makes a decision, in milliseconds. While no fault is active, the longer
@@ -49,7 +51,7 @@ const COALESCE_QUIET_MS = 5;
  *
  * Not modelled: the Sentinel's CPU usage.
  */
-export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
+export class SimulatedAgent extends AgentProcess implements DriverHost, Transport<SimulatedQuery> {
   readonly plan: PodConfig;
   readonly clock: Clock;
   readonly driver: Driver<SimulatedQuery>;
@@ -59,29 +61,22 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
    */
   readonly incarnation?: SimulatedIncarnation;
   readonly peerNetwork: SimulatedPeerNetwork;
-  /** The factor by which this agent's clock stretches all of its timeouts. */
-  private readonly timerScale: number;
-  dead = false;
-  /** The agent's connections to the servers, by address. They carry both its queries and its commands. */
-  private readonly toServers = new Map<MemberAddress, SimulatedConnection>();
-  private readonly toSentinels = new Map<MemberAddress, SimulatedConnection>();
-  private readonly connections: SimulatedConnection[] = [];
   /** The periodic tasks that rotate passwords, renew certificates and clear a Sentinel's stale "master down" votes. */
   private readonly steps: readonly { tick(now: number): number }[];
   private timer?: ScheduledEvent;
-  private stops = 0;
-  private inbox: (() => void)[] = [];
   private unlogged: SavedMemory;
 
   constructor(
-    readonly world: World,
+    readonly world: AgentWorld<SimulatedAgent>,
     readonly pod: SimulatedPod,
     readonly host: number,
-    { decide, driver = (props) => new Driver(props), steps = {} }: Differences,
+    { decide, driver = (props) => new Driver(props), steps = {}, ignoresStalls }: Differences,
   ) {
+    super();
     this.plan = pod.plan;
     this.timerScale = world.setting.timerScales?.[host] ?? 1;
-    this.clock = world.newClock(this.timerScale);
+    this.clock = new Clock(() => world.events.now / this.timerScale);
+    if (ignoresStalls) this.clock.expect = () => {};
     const { serverContainer, sentinelContainer, data, sentinelState } = pod;
     this.incarnation = world.feeder && new SimulatedIncarnation(this);
     this.driver = driver({
@@ -114,32 +109,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.changed();
   }
 
-  get name(): string {
-    return `agent-${this.pod.name}`;
-  }
-
-  /** The reason that each decision rule gave in the agent's latest decision, by rule name. */
-  get why(): Readonly<Record<string, string>> {
-    return this.driver.decision?.why ?? {};
-  }
-
-  changed(): void {
-    if (!this.dead) this.driver.changed();
-  }
-
   // Implementation of `Transport`.
-
-  toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): SimulatedConnection {
-    const connection = this.connect(this.world.serverAt(address) as SimulatedServer, events);
-    if (purpose !== 'confirm') this.toServers.set(address, connection);
-    return connection;
-  }
-
-  toSentinel(address: MemberAddress, events: PeerConnectionEvents): SimulatedConnection {
-    const connection = this.connect(this.world.sentinelAt(address) as Sentinel, events);
-    this.toSentinels.set(address, connection);
-    return connection;
-  }
 
   serverQueries(address: MemberAddress, seen: MutableServerState) {
     return serverQueries(this.world.serverAt(address) as SimulatedServer, seen);
@@ -154,34 +124,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     return sentinelQueries(sentinel, seen, sentinel === this.pod.sentinel);
   }
 
-  serverConnection(address: MemberAddress): SimulatedConnection {
-    return this.toServers.get(address) as SimulatedConnection;
-  }
-
-  sentinelConnection(address: MemberAddress): SimulatedConnection {
-    return this.toSentinels.get(address) as SimulatedConnection;
-  }
-
-  private connect(process: Process, events: PeerConnectionEvents): SimulatedConnection {
-    const connection = new SimulatedConnection(this, process, events);
-    this.connections.push(connection);
-    return connection;
-  }
-
   // Clock and timers.
-
-  now(): number {
-    return this.clock.now();
-  }
-
-  later(ms: number, run: () => void): void {
-    this.world.events.after(ms, () => this.take(run));
-  }
-
-  /** Calls `run` after `ms` milliseconds on this agent's clock. */
-  timeout(ms: number, run: () => void): void {
-    this.later(ms * this.timerScale, run);
-  }
 
   defer(run: () => void): void {
     this.later(this.world.isQuiet ? COALESCE_QUIET_MS : COALESCE_MS, run);
@@ -190,44 +133,6 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   sleep(ms: number, run: () => void): void {
     this.timer?.cancel();
     this.timer = this.world.events.after(ms * this.timerScale, () => this.take(run));
-  }
-
-  /**
-   * Simulates a reply from the process `from`: calls `run` in this agent when the reply arrives.
-   * @param since the time at which the connection was opened
-   */
-  answered(from: Process, since: number, run: () => void): void {
-    from.send(this.host, () => this.take(run), since);
-  }
-
-  /**
-   * Runs a callback in this agent. The callback is queued if the agent is suspended, and dropped if the agent has
-   * exited.
-   */
-  take(run: () => void): void {
-    if (this.dead) return;
-    if (this.stops > 0) this.inbox.push(run);
-    else run();
-  }
-
-  get stopped(): boolean {
-    return this.stops > 0;
-  }
-
-  /** Suspends the agent, like SIGSTOP. Returns a function that resumes it. */
-  stop(): () => void {
-    this.stops++;
-    return () => {
-      if (--this.stops > 0 || this.dead) return;
-      this.pod.agentBackAt = this.world.events.now;
-      const { inbox } = this;
-      this.inbox = [];
-      // After a stall, either the overdue timers or the queued input may run first. The agent must handle both orders.
-      const timersFirst = this.world.random.chance(0.5);
-      if (timersFirst) this.driver.runOnce();
-      for (const run of inbox) run();
-      if (!timersFirst) this.driver.runOnce();
-    };
   }
 
   /** Terminates the agent. If `silently` is true, its peers do not see their connections close, as in a node loss. */
@@ -240,16 +145,6 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   }
 
   // Incoming notifications.
-
-  /**
-   * Closes this agent's connections to `process`, after the process has dropped them.
-   * @param life The process's start count (`Process.life`) at that time. Connections to a later run stay open.
-   */
-  closed(process: Process, life: number): void {
-    this.take(() => {
-      for (const connection of this.connections) connection.closed(process, life);
-    });
-  }
 
   /** Handles an event from the Sentinel that this agent subscribes to (`plan.nearest`). */
   onSentinelEvent(): void {
@@ -307,10 +202,6 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.unlogged = saved;
   }
 
-  log(event: AgentEvent): void {
-    this.world.note(() => [this.name, formatEvent(event), event]);
-  }
-
   decided(): void {
     this.incarnation?.notify();
   }
@@ -326,4 +217,35 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.processes.set(container, fresh);
     return fresh;
   }
+}
+
+/**
+ * Deliberate deviations from the real behavior. Tests use them to show that the simulator detects the resulting
+ * violations.
+ */
+export interface Differences {
+  /** Replaces the agent's decision function. */
+  readonly decide?: Decide;
+  /** Creates each agent's driver, for example one that records its inputs and outputs. */
+  readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
+  /** Stops agents from detecting their own stalls, so that a stalled agent wrongly blames the servers. */
+  readonly ignoresStalls?: boolean;
+  /**
+   * The `replica-priority` with which servers start.
+   * @default 0
+   */
+  readonly startPriority?: number;
+  /** Replaces the decision functions for password rotation, certificate renewal and stale Sentinel votes. */
+  readonly steps?: {
+    readonly password?: typeof decidePassword;
+    readonly renewal?: typeof decideRenewal;
+    readonly staleVotes?: typeof decideStaleVotes;
+  };
+  /**
+   * The number of replicas that must confirm a write before the client gets its reply, in the durable profile.
+   * @default - `minReplicas`
+   */
+  readonly relayConfirmations?: number;
+  readonly engine?: Partial<SimulatedEngineSettings>;
+  readonly plan?: (plan: PodConfig) => PodConfig;
 }

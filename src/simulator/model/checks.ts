@@ -1,31 +1,18 @@
 import { depthOf } from './history.js';
+import type { WriteLedger } from './ledger.js';
+import type { SimulatedPod } from './pod.js';
+import type { RelayWorld } from './relay.js';
+import type { SimulatedSecrets } from './secrets.js';
 import type { Sentinel } from './sentinel.js';
+import type { SentinelState } from './sentinel-state.js';
 import type { SimulatedServer } from './server.js';
-import type { World } from './world.js';
 
-export type Invariant =
-  | 'a confirmed write is lost'
-  | 'a read is stale'
-  | 'two servers accept writes'
-  | 'an empty server became master'
-  | 'the Sentinels disagree in one epoch'
-  | 'an unnecessary failover'
-  | 'a healthy server was killed'
-  | 'a password was sent to a non-member'
-  | 'no master after the faults'
-  | 'not healthy after the faults'
-  | 'a planned stop lost a write'
-  | 'two Sentinels were restarted at once'
-  | 'an old password or certificate is in use'
-  | 'stale votes still count'
-  | 'a server was writable before the promotion'
-  | 'a promoted topology was loaded'
-  | 'loaded data is lost';
-
-export interface InvariantViolation {
-  readonly invariant: Invariant;
-  readonly at: number;
-  readonly what: string;
+/** The simulated topology, as the checks inspect it. */
+export interface Cluster extends RelayWorld {
+  readonly sentinels: readonly Sentinel[];
+  readonly pods: readonly SimulatedPod[];
+  readonly secrets: SimulatedSecrets;
+  readonly ledger: WriteLedger;
 }
 
 interface MasterTerm {
@@ -48,7 +35,6 @@ const MAX_UNRESPONSIVE_MS = 1000;
  * the simulation, never the agents' decisions.
  */
 export class Checks {
-  readonly violations: InvariantViolation[] = [];
   /** The number of times that a server became master, not counting the first master and re-elections. */
   failovers = 0;
   private newest = 0;
@@ -64,7 +50,7 @@ export class Checks {
   /** The Sentinel that an agent most recently restarted for maintenance. */
   private restarted?: Sentinel;
 
-  constructor(private readonly world: World) {
+  constructor(private readonly world: Cluster) {
     const pods = world.setting.servers + world.setting.separateSentinels;
     this.disturbedAt = new Array(pods).fill(Number.NEGATIVE_INFINITY);
     this.disturbances = new Array(pods).fill(0);
@@ -72,12 +58,6 @@ export class Checks {
 
   private get now(): number {
     return this.world.events.now;
-  }
-
-  violated(invariant: Invariant, what: string): void {
-    if (this.violations.some((other) => other.invariant === invariant)) return;
-    this.violations.push({ invariant, at: this.now, what });
-    this.world.note(() => ['VIOLATION', `${invariant}: ${what}`]);
   }
 
   /** Records the start of a fault that affects the given pod. Call `undisturbed()` when the fault ends. */
@@ -137,7 +117,7 @@ export class Checks {
     if (depthOf(server.dataset) > 0 || server.volume.aof?.isCut) return;
     const holders = this.world.servers.filter((other) => other !== server && hasData(other, this.world));
     if (holders.length < Math.floor(this.world.servers.length / 2) + 1) return;
-    this.violated('an empty server became master', `${server.name}, though ${names(holders)} have data`);
+    this.world.violated('an empty server became master', `${server.name}, though ${names(holders)} have data`);
   }
 
   /**
@@ -157,7 +137,7 @@ export class Checks {
       return;
     const others = pods.filter(({ host }) => host !== old.host && this.wasDisturbed(host, FAULT_AFTERMATH_MS));
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
-    this.violated(
+    this.world.violated(
       'an unnecessary failover',
       `${newMaster.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
     );
@@ -176,7 +156,10 @@ export class Checks {
     const isFenceable =
       agent !== undefined && !agent.stopped && this.now - agentBackAt > policy.downAfter && !timerScales;
     if (!policy.strict || policy.holdsReplies || !isFenceable) return;
-    this.violated('two servers accept writes', `${server.name} accepted a write after the new master had accepted one`);
+    this.world.violated(
+      'two servers accept writes',
+      `${server.name} accepted a write after the new master had accepted one`,
+    );
   }
 
   /**
@@ -192,12 +175,12 @@ export class Checks {
   }
 
   /** Checks that all Sentinels report the same master for an epoch. */
-  configured(sentinel: Sentinel): void {
+  configured(sentinel: SentinelState): void {
     const { configEpoch, master } = sentinel.helloMessage();
     const observed = this.masters.get(configEpoch);
     if (observed === undefined) this.masters.set(configEpoch, master);
     else if (observed !== master) {
-      this.violated(
+      this.world.violated(
         'the Sentinels disagree in one epoch',
         `${sentinel.name} reports ${master.name} in epoch ${configEpoch}, and others report ${observed.name}`,
       );
@@ -211,7 +194,10 @@ export class Checks {
     if (server.file.isSkipped && !server.hasBacklog) return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
-    this.violated('a healthy server was killed', `${server.name} had replied only ${Math.round(silent)} ms earlier`);
+    this.world.violated(
+      'a healthy server was killed',
+      `${server.name} had replied only ${Math.round(silent)} ms earlier`,
+    );
   }
 
   /**
@@ -234,8 +220,8 @@ export class Checks {
     this.restarted = sentinel;
     if (other === undefined || other === sentinel || other.alive) return;
     // A partitioned agent cannot see the other restart. The other pods cannot reach its Sentinel anyway.
-    if (this.isUndisturbed(other) && this.world.reaches(sentinel, other))
-      this.violated('two Sentinels were restarted at once', `${other.name} and ${sentinel.name}`);
+    if (this.isUndisturbed(other) && this.world.network.connects(sentinel.host, other.host))
+      this.world.violated('two Sentinels were restarted at once', `${other.name} and ${sentinel.name}`);
   }
 
   /** Whether the Sentinel's pod is running and has had no recent fault. */
@@ -245,7 +231,7 @@ export class Checks {
 
   lost(writes: readonly number[]): void {
     if (writes.length > 0)
-      this.violated(
+      this.world.violated(
         'a confirmed write is lost',
         `${writes.length} lost in total, starting with write number ${writes[0]}`,
       );
@@ -253,7 +239,7 @@ export class Checks {
 
   lostInPlannedStop(writes: readonly number[]): void {
     if (writes.length > 0)
-      this.violated(
+      this.world.violated(
         'a planned stop lost a write',
         `${writes.length} lost in total, starting with write number ${writes[0]}`,
       );
@@ -265,16 +251,17 @@ export class Checks {
    * @param staleVotes The name of a Sentinel that still counts stale "master down" votes.
    */
   changed(outdatedCredentials: string, staleVotes: string): void {
-    if (outdatedCredentials !== '') this.violated('an old password or certificate is in use', outdatedCredentials);
-    if (staleVotes !== '') this.violated('stale votes still count', staleVotes);
+    if (outdatedCredentials !== '')
+      this.world.violated('an old password or certificate is in use', outdatedCredentials);
+    if (staleVotes !== '') this.world.violated('stale votes still count', staleVotes);
   }
 
   notAlive(what: string): void {
-    this.violated('no master after the faults', what);
+    this.world.violated('no master after the faults', what);
   }
 
   notHealthy(what: string): void {
-    this.violated('not healthy after the faults', what);
+    this.world.violated('not healthy after the faults', what);
   }
 }
 
@@ -282,7 +269,7 @@ export class Checks {
  * Whether a server has data. A running server's data counts only if the server has been a master or has synced with a
  * master. A stopped server has data if the append-only file on its volume has any.
  */
-function hasData(server: SimulatedServer, world: World): boolean {
+function hasData(server: SimulatedServer, world: Cluster): boolean {
   if (server.alive && server.hasSynced && depthOf(server.dataset) > 0) return true;
   const file = world.pods[server.host]?.volume.aof;
   return !server.alive && file !== undefined && depthOf(file.written) > 0;

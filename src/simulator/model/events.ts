@@ -147,3 +147,13 @@ class Heap {
     timers[place] = last;
   }
 }
+
+/** Returns a function that ignores all calls but the first, for a reply that races with its timeout. */
+export function once<Args extends unknown[]>(run: (...args: Args) => void): (...args: Args) => void {
+  let hasRun = false;
+  return (...args) => {
+    if (hasRun) return;
+    hasRun = true;
+    run(...args);
+  };
+}

@@ -2,11 +2,10 @@ import type { MemberAddress } from '../../programs/agent/decide/observed-state.j
 import type { Order } from '../../programs/agent/decide/orders.js';
 import type { HostOrder } from '../../programs/agent/drive/driver.js';
 import type { MutableSentinelState } from '../../programs/agent/drive/peer-state.js';
-import type { SimulatedAgent } from './agent.js';
-import type { Respond } from './connection.js';
+import type { AgentProcess, Respond } from './agent-process.js';
 import { dataOn } from './inspect.js';
+import { voteFor } from './queries.js';
 import type { Sentinel } from './sentinel.js';
-import { voteFor } from './sentinel-replies.js';
 import type { SimulatedServer } from './server.js';
 import { mark } from './server-commands.js';
 
@@ -22,7 +21,7 @@ const FILE_SIGNAL_DELAY_MS = 2;
  * Executes an action (`order`) that the agent has decided on. This is the simulated counterpart of the real agent's
  * `act/` modules. If the action has a `number`, its result is recorded under that number.
  */
-export function execute(agent: SimulatedAgent, order: HostOrder): void {
+export function execute(agent: AgentProcess, order: HostOrder): void {
   const { pod, world } = agent;
   const own = pod.server;
   switch (order.do) {
@@ -142,7 +141,7 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
 }
 
 /** Checks whether another pod's node is up by connecting to it. A running node responds even if its processes hang. */
-function probe({ world, host, driver }: SimulatedAgent, { machine, number }: Extract<Order, { do: 'probe' }>): void {
+function probe({ world, host, driver }: AgentProcess, { machine, number }: Extract<Order, { do: 'probe' }>): void {
   const targetHost = (world.sentinelAt(machine) as Sentinel).host;
   const { now } = world.events;
   world.network.connect(host, targetHost, () => {
@@ -151,14 +150,14 @@ function probe({ world, host, driver }: SimulatedAgent, { machine, number }: Ext
 }
 
 /** Sends a command to this pod's server. The reply is an error if `run` returns false. */
-function sendToLocal(agent: SimulatedAgent, run: (server: SimulatedServer) => unknown, number?: number): void {
+function sendToLocal(agent: AgentProcess, run: (server: SimulatedServer) => unknown, number?: number): void {
   const server = agent.pod.server as SimulatedServer;
   send(agent, agent.plan.me, (respond) => respond(run(server) === false ? false : () => {}), number);
 }
 
 /** Changes the server's role like src/programs/agent/act/role-changer.ts. Returns false if the server refuses. */
 function setRole(
-  { world, plan, name }: SimulatedAgent,
+  { world, plan, name }: AgentProcess,
   server: SimulatedServer,
   { role, master, wasMaster }: Extract<Order, { do: 'set-role' }>,
 ): boolean {
@@ -181,7 +180,7 @@ function setRole(
 
 /** Sends a command to a server, records the result, and marks the server's observed state as stale. */
 function send(
-  agent: SimulatedAgent,
+  agent: AgentProcess,
   address: MemberAddress,
   query: (respond: Respond) => void,
   number: number | undefined,
@@ -194,7 +193,7 @@ function send(
   });
 }
 
-function sendToSentinel(agent: SimulatedAgent, address: MemberAddress, run: (sentinel: Sentinel) => unknown): void {
+function sendToSentinel(agent: AgentProcess, address: MemberAddress, run: (sentinel: Sentinel) => unknown): void {
   const sentinel = agent.world.sentinelAt(address) as Sentinel;
   agent.sentinelConnection(address).order(
     (respond) => respond(run(sentinel) === false ? false : () => {}),
@@ -203,7 +202,7 @@ function sendToSentinel(agent: SimulatedAgent, address: MemberAddress, run: (sen
   );
 }
 
-function requestVotes(agent: SimulatedAgent, number: number, epoch: number, candidate: string): void {
+function requestVotes(agent: AgentProcess, number: number, epoch: number, candidate: string): void {
   for (const address of agent.plan.sentinels) {
     const sentinel = agent.world.sentinelAt(address) as Sentinel;
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;

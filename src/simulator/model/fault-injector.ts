@@ -1,6 +1,7 @@
+import type { ModelEvent } from './environment.js';
 import type { SimulatedPod } from './pod.js';
 import { Random } from './random.js';
-import type { ModelEvent, World } from './world.js';
+import type { World } from './world.js';
 
 const CONDITION_POLL_MS = 100;
 /** The range of delays from a pod's exit to the creation of its replacement, as measured on a cluster. */

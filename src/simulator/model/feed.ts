@@ -1,8 +1,26 @@
-import type { SimulatedServer } from './server.js';
+import type { Branch } from './history.js';
+import type { ServerState } from './server-state.js';
+
+interface FeedingServer extends ServerState {
+  readonly lease: { readonly renewals: number };
+  continues(replicationId: number, offset: number): boolean;
+}
+
+/** A replica, with the messages that its master sends to it. `link` identifies the connection. */
+export interface FedReplica extends ServerState {
+  readonly link: {
+    refused(link: number): void;
+    continued(link: number, branch: Branch, count: number, offset: number): void;
+    fullSyncStarted(link: number): void;
+    fullSyncFinished(link: number, branch: Branch, count: number, offset: number): void;
+    streamed(link: number, branch: Branch, count: number, offset: number, ackAsked: boolean, renewals: number): void;
+    closed(link: number): void;
+  };
+}
 
 /** A server's state for one connected replica. */
 interface Slot {
-  readonly replica: SimulatedServer;
+  readonly replica: FedReplica;
   /** The replica's start count (`Process.life`) when it connected. */
   readonly life: number;
   /** The sequence number that the replica gave to this connection. */
@@ -50,10 +68,10 @@ export class Feed {
   private isDue = false;
   private ackIsDue = false;
 
-  constructor(private readonly server: SimulatedServer) {}
+  constructor(private readonly server: FeedingServer) {}
 
   /** Handles PSYNC with a partial resync if possible, otherwise with a full sync. */
-  accept(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
+  accept(replica: FedReplica, link: number, replicationId: number, offset: number): void {
     const { server } = this;
     this.remove(replica);
     const now = server.now;
@@ -133,7 +151,7 @@ export class Feed {
   }
 
   /** Handles `REPLCONF ACK`. The first acknowledgement after a full sync brings the replica online. */
-  acknowledged(replica: SimulatedServer, link: number, offset: number, fsynced = 0): void {
+  acknowledged(replica: FedReplica, link: number, offset: number, fsynced = 0): void {
     const slot = this.slots.find((one) => one.replica === replica && one.link === link);
     if (slot === undefined) return;
     if (offset > slot.ack) slot.ack = offset;
@@ -235,12 +253,12 @@ export class Feed {
   }
 
   /** Removes a replica's connection. If `link` is given, only that connection is removed. */
-  remove(replica: SimulatedServer, link?: number): void {
+  remove(replica: FedReplica, link?: number): void {
     this.drop((slot) => slot.replica === replica && (link === undefined || slot.link === link));
   }
 
   /** Removes the connection of a replica whose process has exited. */
-  ended(replica: SimulatedServer, life: number): void {
+  ended(replica: FedReplica, life: number): void {
     this.drop((slot) => slot.replica === replica && slot.life === life);
   }
 

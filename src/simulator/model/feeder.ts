@@ -1,11 +1,13 @@
 import type { IncarnationStatus, OrderReply, ReceiveOrder } from '../../contract/receiving.js';
+import type { AgentPod, AgentWorld } from './agent-process.js';
+import type { Cluster } from './checks.js';
+import type { FedReplica } from './feed.js';
+import { holds } from './history.js';
 import { requestAgent } from './incarnation.js';
 import type { SimulatedPod } from './pod.js';
-import type { HandshakeResult } from './process.js';
 import { Random } from './random.js';
-import { SimulatedServer } from './server.js';
-import { Disk, SimulatedVolume } from './volume.js';
-import type { World } from './world.js';
+import { ForeignServer, type ServerWorld, type SimulatedServer } from './server.js';
+import { SimulatedVolume } from './volume.js';
 
 const STEP_MS = 300;
 const ORDER_TIMEOUT_MS = 5000;
@@ -13,23 +15,18 @@ const WRITE_EVERY_MS = 100;
 const WRITE_BYTES = 60;
 const SOURCE = 'the-source';
 
+type FeederWorld = ServerWorld & AgentWorld & { readonly receivingChecks?: ReceivingChecks };
+
 /**
  * The external master from which the head of the topology loads data. This master takes no part in elections, and
  * accepts any password.
  */
-class FeedServer extends SimulatedServer {
-  override get name(): string {
-    return 'feeder';
-  }
+class FeedServer extends ForeignServer {
+  /** Called whenever a server requests data. */
+  onSync?: (replica: FedReplica) => void;
 
-  protected override startTerm(): void {}
-
-  override handshake(): HandshakeResult {
-    return 'in';
-  }
-
-  override syncAsked(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
-    this.world.feeder?.onSync?.(replica);
+  override syncAsked(replica: FedReplica, link: number, replicationId: number, offset: number): void {
+    this.onSync?.(replica);
     super.syncAsked(replica, link, replicationId, offset);
   }
 }
@@ -42,11 +39,9 @@ class FeedServer extends SimulatedServer {
  * offsets, replays old orders, and keeps trying to load data after the promotion.
  */
 export class Feeder {
-  readonly server: SimulatedServer;
+  readonly server: FeedServer;
   /** Listeners that are called whenever this migration sends a new `promote` order. */
   readonly onPromote: (() => void)[] = [];
-  /** Called whenever a server requests data. */
-  onSync?: (replica: SimulatedServer) => void;
   private readonly random: Random;
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
@@ -61,11 +56,11 @@ export class Feeder {
   /** The ordinal of the server that this migration takes for the head. */
   private head = 0;
 
-  constructor(private readonly world: World) {
-    const { seed, fsyncMs } = world.setting;
+  constructor(private readonly world: FeederWorld) {
+    const { seed } = world.setting;
     this.random = new Random(seed, 'feeder');
     this.cutoverAt = this.random.between(0, 25_000);
-    this.server = new FeedServer(world, -1, 'feeder', world.clientHost, new Disk(this.random, fsyncMs));
+    this.server = new FeedServer(world, 'feeder', this.random);
   }
 
   begin(): void {
@@ -86,7 +81,7 @@ export class Feeder {
 
   private step(): void {
     const next = () => this.world.events.after(STEP_MS, () => this.step());
-    const head = this.world.pods[this.head] as SimulatedPod;
+    const head = this.world.pods[this.head] as AgentPod;
     this.getStatus(head, (status) => {
       this.head = status?.head ?? (this.head + 1) % this.world.servers.length;
       const order = status?.head === head.host ? this.nextOrder(status) : undefined;
@@ -120,7 +115,7 @@ export class Feeder {
   private attack(): void {
     const { world, random, sent } = this;
     world.events.after(random.between(100, 1500), () => this.attack());
-    const pod = random.chance(0.7) ? (world.pods[this.head] as SimulatedPod) : random.pick(world.pods);
+    const pod = random.chance(0.7) ? (world.pods[this.head] as AgentPod) : random.pick(world.pods);
     if (sent.length > 0) this.send(pod, random.pick(sent), () => {});
     if (!world.receivingChecks?.isPromoted) return;
     this.getStatus(pod, (status) => {
@@ -130,7 +125,7 @@ export class Feeder {
     });
   }
 
-  private getStatus(to: SimulatedPod, done: (status?: IncarnationStatus) => void): void {
+  private getStatus(to: AgentPod, done: (status?: IncarnationStatus) => void): void {
     requestAgent<IncarnationStatus>(this.world, {
       from: this.server.host,
       to,
@@ -140,7 +135,7 @@ export class Feeder {
     });
   }
 
-  private send(to: SimulatedPod, order: ReceiveOrder, done: (reply?: OrderReply) => void): void {
+  private send(to: AgentPod, order: ReceiveOrder, done: (reply?: OrderReply) => void): void {
     requestAgent<OrderReply>(this.world, {
       from: this.server.host,
       to,
@@ -148,5 +143,61 @@ export class Feeder {
       handle: (agent, reply) => agent.driver.incarnation?.submit(order, reply),
       done,
     });
+  }
+}
+
+/**
+ * Checks the invariants of a migration's target: a topology that loads data and is then made writable (promoted). It
+ * inspects only the simulated servers, never the agents' decisions.
+ */
+export class ReceivingChecks {
+  /**
+   * The time at which a server first became master, in milliseconds. Reset to undefined when a majority of the volumes
+   * is lost.
+   */
+  promotedAt?: number;
+  /** Whether the simulated migration has ordered the topology to become writable (`promote`). */
+  isOrdered = false;
+  private readonly wiped = new Set<SimulatedPod>();
+
+  constructor(
+    private readonly world: Cluster,
+    private readonly feeder: Feeder,
+  ) {
+    feeder.onPromote.push(() => {
+      this.isOrdered = true;
+    });
+    feeder.server.onSync = ({ name }) => {
+      if (this.isPromoted) world.violated('a promoted topology was loaded', `${name} syncs from the feeder`);
+    };
+  }
+
+  get isPromoted(): boolean {
+    return this.promotedAt !== undefined;
+  }
+
+  becomesMaster({ name }: SimulatedServer): void {
+    if (!this.isOrdered) this.world.violated('a server was writable before the promotion', `${name} is master`);
+    this.promotedAt ??= this.world.events.now;
+  }
+
+  /**
+   * Records a lost volume. If a majority of the servers' volumes is lost at the same time, the promotion is no longer
+   * guaranteed to persist, so `promotedAt` is reset.
+   */
+  volumeLost(pod: SimulatedPod): void {
+    for (const other of this.wiped) if (other.volume.incarnation?.phase === 'active') this.wiped.delete(other);
+    if (pod.server) this.wiped.add(pod);
+    if (this.wiped.size > this.world.servers.length / 2) this.promotedAt = undefined;
+  }
+
+  /** Checks that the master at the end of the run has every write that the migration's source accepted. */
+  checkLoad(master: SimulatedServer): void {
+    const { branch, count } = this.feeder.server;
+    if (holds(master.dataset, branch, count - 1)) return;
+    this.world.violated(
+      'loaded data is lost',
+      `${master.name} is missing the last entry of the ${count} that were loaded`,
+    );
   }
 }

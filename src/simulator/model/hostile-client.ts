@@ -1,41 +1,20 @@
 import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
-import type { HandshakeResult } from './process.js';
 import { Random } from './random.js';
-import { SimulatedServer } from './server.js';
-import { publish } from './server-commands.js';
-import { Disk, SimulatedVolume } from './volume.js';
-import type { World } from './world.js';
+import type { SentinelWorld } from './sentinel-state.js';
+import { ForeignServer, publish, type ServerWorld, type SimulatedServer } from './server.js';
+import type { ServerState } from './server-state.js';
+import { SimulatedVolume } from './volume.js';
 
 const HELLO_BYTES = 200;
 const EPOCHS_AHEAD = 100;
 
-/** An empty master outside the topology. It accepts any password. */
-class ForeignServer extends SimulatedServer {
-  override get name(): string {
-    return 'intruder';
-  }
-
-  protected override startTerm(): void {}
-
-  override handshake(): HandshakeResult {
-    return 'in';
-  }
-}
-
 /** A malicious client with permission to publish and replicate. It tries to mislead Sentinels and agents. */
 export class HostileClient {
   readonly server: SimulatedServer;
-  private readonly announcedTo = new Set<SimulatedServer>();
+  private readonly announcedTo = new Set<ServerState>();
 
-  constructor(private readonly world: World) {
-    const { seed, fsyncMs } = world.setting;
-    this.server = new ForeignServer(
-      world,
-      -1,
-      'intruder',
-      world.clientHost,
-      new Disk(new Random(seed, 'intruder'), fsyncMs),
-    );
+  constructor(private readonly world: ServerWorld & SentinelWorld) {
+    this.server = new ForeignServer(world, 'intruder', new Random(world.setting.seed, 'intruder'));
   }
 
   /**
@@ -62,7 +41,7 @@ export class HostileClient {
    * Returns the fake replica that this client adds to a server's INFO, if any. That replica never finishes its full
    * sync.
    */
-  replicasOf(server: SimulatedServer): ServerInfo['replicas'] {
+  replicasOf(server: ServerState): ServerInfo['replicas'] {
     return this.announcedTo.has(server) ? [{ address: 'false-replica', offset: 0, lagMs: 0, online: false }] : [];
   }
 }

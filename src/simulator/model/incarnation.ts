@@ -1,20 +1,23 @@
 import type { IncarnationRecord, IncarnationStatus } from '../../contract/receiving.js';
 import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { IncarnationHost } from '../../programs/agent/drive/incarnation.js';
-import type { SimulatedAgent } from './agent.js';
+import type { AgentProcess } from './agent-process.js';
+import type { SimulationEnvironment } from './environment.js';
+import { once } from './events.js';
 import type { SimulatedPod } from './pod.js';
-import type { World } from './world.js';
 
 /** How long an agent holds another agent's long poll before it replies anyway. It matches the real agent. */
 const LONG_POLL_MS = 2000;
 const PEER_TIMEOUT_MS = 3000;
 
+type ServingAgent = AgentProcess & { readonly incarnation?: SimulatedIncarnation };
+
 interface AgentRequest<Reply> {
   readonly from: number;
-  readonly to: SimulatedPod;
+  readonly to: SimulatedPod<ServingAgent>;
   readonly timeoutMs: number;
   /** Runs in the agent that receives the request. */
-  handle(agent: SimulatedAgent, reply: (reply?: Reply) => void): void;
+  handle(agent: ServingAgent, reply: (reply?: Reply) => void): void;
   /** Called exactly once. `reply` is undefined if the request failed or timed out. */
   done(reply?: Reply): void;
 }
@@ -23,13 +26,9 @@ interface AgentRequest<Reply> {
  * Simulates an HTTP request to an agent. A request that a partition delays is still executed, even if the client has
  * given up by then.
  */
-export function requestAgent<Reply>({ events, network }: World, request: AgentRequest<Reply>): void {
+export function requestAgent<Reply>({ events, network }: SimulationEnvironment, request: AgentRequest<Reply>): void {
   const { from, to } = request;
-  let isOver = false;
-  const finish = (reply?: Reply) => {
-    if (!isOver) request.done(reply);
-    isOver = true;
-  };
+  const finish = once(request.done);
   events.after(request.timeoutMs, finish);
   const since = events.now;
   const reply = (value?: Reply) => network.send(to.host, from, () => finish(value), since);
@@ -50,7 +49,7 @@ export class SimulatedIncarnation implements IncarnationHost {
   private readonly longPolls = new Set<(isExpired: boolean) => void>();
   private writtenAt = 0;
 
-  constructor(private readonly agent: SimulatedAgent) {
+  constructor(private readonly agent: AgentProcess) {
     this.stored = agent.pod.volume.incarnation;
   }
 
@@ -73,7 +72,7 @@ export class SimulatedIncarnation implements IncarnationHost {
     const { agent } = this;
     requestAgent<IncarnationStatus>(agent.world, {
       from: agent.host,
-      to: agent.world.pods.find(({ plan }) => plan.me === member) as SimulatedPod,
+      to: agent.world.pods.find(({ plan }) => plan.me === member) as SimulatedPod<ServingAgent>,
       timeoutMs: PEER_TIMEOUT_MS,
       handle: (peer, reply) => peer.incarnation?.serve(after, reply),
       done: (status) => agent.take(() => done(status)),

@@ -7,8 +7,8 @@ import type {
 import { NO_DATA, UNKNOWN_POSITION } from '../../programs/agent/decide/position.js';
 import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
 import { depthOf, lastMark } from './history.js';
+import type { SimulatedServer } from './server.js';
 import type { SimulatedVolume } from './volume.js';
-import type { World } from './world.js';
 
 /** The pod's in-memory volume. It survives container restarts, but is deleted with the pod. */
 export interface RunDir {
@@ -48,7 +48,7 @@ export function dataOn(volume: SimulatedVolume, plan: PodConfig, isLarge?: boole
 /**
  * Returns the Sentinel's saved state, as the real agent would read it (src/programs/agent/observe/sentinel-state.ts).
  */
-export function stateOn({ sentinel, facts }: SimulatedVolume, { servers }: World): SavedSentinelState {
+export function stateOn({ sentinel, facts }: SimulatedVolume, servers: readonly SimulatedServer[]): SavedSentinelState {
   const hadData = facts.has('had-data');
   if (sentinel === undefined) return { ...NO_STATE, hadData };
   const { master, ...epochs } = sentinel;

@@ -1,7 +1,6 @@
+import type { SimulationEnvironment } from './environment.js';
 import { type Branch, type Dataset, holds } from './history.js';
-import type { SimulatedServer } from './server.js';
-import type { WriteReply } from './server-commands.js';
-import type { World } from './world.js';
+import type { ServerState } from './server-state.js';
 
 /**
  * The record of one write. A run creates many entries, so all fields are initialized up front. V8 then never has to
@@ -12,7 +11,7 @@ class Entry {
   branch?: Branch = undefined;
   index = -1;
   acceptedAt = -1;
-  by?: SimulatedServer = undefined;
+  by?: ServerState = undefined;
   acknowledgedAt?: number = undefined;
   confirmedAt?: number = undefined;
 
@@ -31,20 +30,19 @@ export class WriteLedger {
   /** The longest history that a client has seen, in a read or as an acknowledged write. */
   private seen?: { readonly dataset: Dataset; readonly at: number };
 
-  constructor(private readonly world: World) {}
+  constructor(private readonly world: SimulationEnvironment) {}
 
   next(host: number): number {
     this.entries.push(new Entry(host));
     return this.entries.length - 1;
   }
 
-  accepted(server: SimulatedServer, write: number, branch: Branch, index: number): void {
+  accepted(server: ServerState, write: number, branch: Branch, index: number): void {
     const entry = this.entries[write] as Entry;
     entry.branch = branch;
     entry.index = index;
     entry.acceptedAt = this.world.events.now;
     entry.by = server;
-    this.world.checks.accepted(server);
   }
 
   answered(write: number, reply: WriteReply, replicas: number): void {
@@ -69,13 +67,16 @@ export class WriteLedger {
    * Returns the function that checks the result of a read that begins now. The result must hold everything that any
    * client has seen so far. If a value is read and then lost, the next read therefore fails.
    */
-  beginRead(server: SimulatedServer): (result: Dataset) => void {
+  beginRead(server: ServerState): (result: Dataset) => void {
     const { seen } = this;
-    const { checks } = this.world;
+
     return (result) => {
       this.reads++;
       if (seen && !includes(result, seen.dataset))
-        checks.violated('a read is stale', `${server.name} lacks data that a client saw at ${Math.round(seen.at)} ms`);
+        this.world.violated(
+          'a read is stale',
+          `${server.name} lacks data that a client saw at ${Math.round(seen.at)} ms`,
+        );
       this.see(result);
     };
   }
@@ -84,7 +85,7 @@ export class WriteLedger {
     const { seen } = this;
     if (!seen || includes(dataset, seen.dataset)) this.seen = { dataset, at: this.world.events.now };
     else if (this.reads > 0 && !includes(seen.dataset, dataset))
-      this.world.checks.violated('a read is stale', 'clients have seen two histories that contradict each other');
+      this.world.violated('a read is stale', 'clients have seen two histories that contradict each other');
   }
 
   /** The times at which writes were acknowledged to clients outside the pods, in ascending order. */
@@ -115,3 +116,7 @@ function includes(dataset: Dataset, { branch, count }: Dataset): boolean {
   if (count > 0) return holds(dataset, branch, count - 1);
   return !branch.parent || includes(dataset, { branch: branch.parent, count: branch.from });
 }
+
+export type WriteReply =
+  | { readonly kind: 'ok'; readonly confirmed: number }
+  | { readonly kind: 'error'; readonly error: 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | 'UNBLOCKED' };

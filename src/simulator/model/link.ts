@@ -1,5 +1,19 @@
+import type { SimulationEnvironment } from './environment.js';
+import type { FedReplica, Feed } from './feed.js';
 import type { Branch } from './history.js';
-import type { SimulatedServer } from './server.js';
+import type { ServerFile } from './server-file.js';
+import type { ServerState } from './server-state.js';
+
+/** A server at either end of a replication link. */
+interface LinkedServer extends ServerState {
+  readonly world: SimulationEnvironment & { leaseRenewed(server: ServerState): void };
+  readonly feed: Feed;
+  readonly link: MasterLink;
+  readonly file: ServerFile;
+  syncAsked(replica: FedReplica, link: number, replicationId: number, offset: number): void;
+  take(branch: Branch, count: number, offset: number): void;
+  loadFullSync(branch: Branch, count: number, offset: number, done: () => void): void;
+}
 
 /**
  * A replica's connection to its master.
@@ -9,7 +23,7 @@ import type { SimulatedServer } from './server.js';
  */
 export class MasterLink {
   state: 'none' | 'idle' | 'connecting' | 'copying' | 'loading' | 'up' = 'none';
-  master?: SimulatedServer;
+  master?: LinkedServer;
   /** The time at which data last arrived from the master. */
   lastIoAt = 0;
   /** The time at which the link went down. Undefined while it is up, or if it has never been up. */
@@ -25,10 +39,10 @@ export class MasterLink {
   /** Whether the connection closed while the replica was loading a full sync. */
   private lost = false;
 
-  constructor(private readonly server: SimulatedServer) {}
+  constructor(private readonly server: LinkedServer) {}
 
   /** Handles `REPLICAOF`, or `REPLICAOF NO ONE` if `master` is undefined. */
-  follow(master: SimulatedServer | undefined, wasMaster: boolean): void {
+  follow(master: LinkedServer | undefined, wasMaster: boolean): void {
     const { server } = this;
     const old = this.master;
     if (this.state === 'up') this.downSince = server.now;
@@ -50,14 +64,14 @@ export class MasterLink {
   }
 
   /** Sets the master of a server that starts as a replica. The next call of `cron()` connects to that master. */
-  startFollowing(master: SimulatedServer): void {
+  startFollowing(master: LinkedServer): void {
     this.master = master;
     this.state = 'idle';
   }
 
   private connect(): void {
     const { server } = this;
-    const master = this.master as SimulatedServer;
+    const master = this.master as LinkedServer;
     const number = ++this.number;
     this.state = 'connecting';
     this.lastIoAt = server.now;
@@ -91,8 +105,7 @@ export class MasterLink {
     }
     server.hasBacklog = true;
     server.take(branch, count, offset);
-    this.acknowledge();
-    server.world.linkUp(server);
+    this.onSynced();
   }
 
   fullSyncStarted(number: number): void {
@@ -122,8 +135,7 @@ export class MasterLink {
       this.downSince = undefined;
       this.resumable = true;
       this.lastIoAt = server.now;
-      this.acknowledge();
-      server.world.linkUp(server);
+      this.onSynced();
     });
   }
 
@@ -140,9 +152,16 @@ export class MasterLink {
     if (ackAsked) this.acknowledge();
   }
 
+  private onSynced(): void {
+    const { server } = this;
+    this.acknowledge();
+    server.hasSynced = true;
+    server.world.note(() => [server.name, `is in sync with ${this.master?.name}`]);
+  }
+
   private acknowledge(): void {
     const { server, number } = this;
-    const master = this.master as SimulatedServer;
+    const master = this.master as LinkedServer;
     const { offset } = server;
     const fsynced = server.file.syncsBeforeSending ? offset : 0;
     server.replicate(master, () => master.feed.acknowledged(server, number, offset, fsynced), this.since);

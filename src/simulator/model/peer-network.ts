@@ -1,6 +1,7 @@
 import type { AgentReport } from '../../programs/agent/decide/observed-state.js';
 import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
-import type { SimulatedAgent } from './agent.js';
+import type { AgentProcess, AgentWorld } from './agent-process.js';
+import { once } from './events.js';
 import { REPORTS } from './network.js';
 import type { SimulatedPod } from './pod.js';
 
@@ -9,8 +10,13 @@ const RECONNECT_MS = 200;
 const CONNECT_TIMEOUT_MS = 1000;
 const SILENCE_TIMEOUT_MS = 4000;
 
+interface PeerAgent extends AgentProcess {
+  readonly world: AgentWorld<PeerAgent>;
+  readonly peerNetwork: SimulatedPeerNetwork;
+}
+
 interface PeerSession {
-  readonly peer: SimulatedAgent;
+  readonly peer: PeerAgent;
   /** The time at which the connection was opened. It identifies the connection at both ends. */
   readonly since: number;
   silentMs: number;
@@ -21,7 +27,7 @@ export class SimulatedPeerNetwork {
   private readonly sessions = new Map<number, PeerSession>();
   private report?: AgentReport;
 
-  constructor(private readonly agent: SimulatedAgent) {
+  constructor(private readonly agent: PeerAgent) {
     for (const pod of agent.world.pods) if (this.dials(pod)) this.dial(pod);
     this.scheduleHeartbeat();
   }
@@ -53,22 +59,19 @@ export class SimulatedPeerNetwork {
     });
   }
 
-  private dial(pod: SimulatedPod): void {
+  private dial(pod: SimulatedPod<PeerAgent>): void {
     const { agent } = this;
-    let isOver = false;
-    const finish = (peer?: SimulatedAgent) => {
-      if (isOver) return;
-      isOver = true;
+    const finish = once((peer?: PeerAgent) => {
       if (!peer) return agent.timeout(RECONNECT_MS, () => this.dial(pod));
       const since = agent.world.events.now;
       peer.take(() => peer.peerNetwork.open(agent, since));
       this.open(peer, since);
-    };
+    });
     agent.timeout(CONNECT_TIMEOUT_MS, finish);
     agent.world.network.connect(agent.host, pod.host, () => agent.take(() => finish(pod.agent)));
   }
 
-  private open(peer: SimulatedAgent, since: number): void {
+  private open(peer: PeerAgent, since: number): void {
     const session = { peer, since, silentMs: 0 };
     this.sessions.set(peer.host, session);
     this.send(session);
@@ -89,7 +92,8 @@ export class SimulatedPeerNetwork {
   }
 
   private close(session: PeerSession): void {
-    const { pod, host } = session.peer;
+    const { host } = session.peer;
+    const pod = this.agent.world.pods[host] as SimulatedPod<PeerAgent>;
     this.sessions.delete(host);
     this.deliver(session, (network, remote) => network.close(remote));
     if (pod.server) this.agent.driver.agentDisconnected(host);

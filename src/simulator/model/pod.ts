@@ -1,16 +1,16 @@
 import type { PodConfig, SavedSentinelState, VolumeData } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
 import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
-import type { SimulatedAgent } from './agent.js';
 import type { ScheduledEvent } from './events.js';
 import { dataOn, NO_STATE, NO_VOLUME_DATA, type RunDir, stateOn } from './inspect.js';
 import { backOff } from './kubelet.js';
-import type { Credentials, Mounted } from './secrets.js';
+import type { Credentials } from './process.js';
+import type { RelayWorld } from './relay.js';
+import type { Mounted, SimulatedSecrets } from './secrets.js';
 import type { Sentinel } from './sentinel.js';
 import type { SimulatedServer } from './server.js';
 import { shutDown } from './server-commands.js';
 import { SimulatedVolume } from './volume.js';
-import type { World } from './world.js';
 
 export interface ContainerState {
   state: 'absent' | 'waiting' | 'running';
@@ -44,6 +44,25 @@ const SHUTDOWN_RESERVE_MS = 35_000;
 /** The time that a server needs to load the smallest file that the agent considers large. */
 const LARGE_FILE_LOAD_MS = 300;
 
+/** An agent, as its pod and the injected faults control it. */
+export interface PodAgent {
+  readonly name: string;
+  readonly why: Readonly<Record<string, string>>;
+  readonly stopped: boolean;
+  changed(): void;
+  stop(): () => void;
+  end(silently?: boolean): void;
+}
+
+interface PodWorld<Agent> extends RelayWorld {
+  readonly secrets: SimulatedSecrets;
+  readonly startPriority: number;
+  readonly checks: { volumeLost(): void };
+  readonly receivingChecks?: { volumeLost(pod: SimulatedPod): void };
+  lastContainerAt: number;
+  newAgent(pod: SimulatedPod): Agent;
+}
+
 /**
  * A simulated pod, including the kubelet, the containers' start scripts and the preStop hook. One object represents a
  * pod and all its replacements with the same name.
@@ -51,13 +70,13 @@ const LARGE_FILE_LOAD_MS = 300;
  * Simplified: images are already pulled, containers start within a few hundred milliseconds, and probes have no effect.
  * A container's back-off resets only when the pod is replaced. A new pod's endpoint exists immediately.
  */
-export class SimulatedPod {
+export class SimulatedPod<Agent extends PodAgent = PodAgent> {
   run: RunDir = { handOverAsked: false, promoteOrdered: false };
   volume = new SimulatedVolume();
   /** The agent's view of the data on the volume. It is refreshed each time the server's container starts. */
   data: VolumeData = NO_VOLUME_DATA;
   sentinelState: SavedSentinelState = NO_STATE;
-  agent?: SimulatedAgent;
+  agent?: Agent;
   /** The Secrets as currently mounted in this pod. */
   mounted: Mounted;
   /** The credentials in the pod's in-memory volume. Each of the pod's processes starts with these credentials. */
@@ -74,7 +93,7 @@ export class SimulatedPod {
   private noteSnapshot?: () => void;
 
   constructor(
-    private readonly world: World,
+    private readonly world: PodWorld<Agent>,
     readonly plan: PodConfig,
     readonly host: number,
     readonly server: SimulatedServer | undefined,
@@ -108,7 +127,7 @@ export class SimulatedPod {
     this.later(random.between(...REACHABLE_AFTER_MS), () => this.world.network.settle(this.host));
     this.run = { handOverAsked: false, promoteOrdered: false };
     this.data = NO_VOLUME_DATA;
-    this.sentinelState = stateOn(this.volume, this.world);
+    this.sentinelState = stateOn(this.volume, this.world.servers);
     this.active = this.world.secrets.credentials;
     this.mount();
     this.serverContainer.restarts = 0;
@@ -144,7 +163,7 @@ export class SimulatedPod {
     if (state === 'waiting') {
       this.world.lastContainerAt = this.world.events.now;
       if (container === this.serverContainer) this.data = dataOn(this.volume, this.plan, this.hasLargeFile);
-      else this.sentinelState = stateOn(this.volume, this.world);
+      else this.sentinelState = stateOn(this.volume, this.world.servers);
     }
     container.changes++;
     this.agent?.changed();

@@ -1,6 +1,5 @@
 import type { EventQueue, ScheduledEvent } from './events.js';
 import { type Channel, COMMANDS, REPLICATION, type SimulatedNetwork } from './network.js';
-import type { CertificateModel, Credentials, SimulatedPasswords } from './secrets.js';
 
 /** Input that is queued while a process is stalled or busy. `refused` is called if the process exits first. */
 interface Waiting {
@@ -214,4 +213,22 @@ export abstract class Process {
   abstract get name(): string;
 
   protected abstract ended(): void;
+}
+
+/** The password used for outgoing connections, and a second one that is also accepted during a rotation. */
+export interface SimulatedPasswords {
+  readonly used: string;
+  readonly accepted?: string;
+}
+
+export interface CertificateModel {
+  readonly id: string;
+  /** The expiry time, in simulated milliseconds. */
+  expiresAt: number;
+}
+
+/** The passwords and certificate that a process runs with. */
+export interface Credentials {
+  readonly passwords: SimulatedPasswords;
+  readonly certificate: CertificateModel;
 }

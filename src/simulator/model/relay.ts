@@ -10,9 +10,10 @@ import {
 } from '../../programs/gateway/drive/host.js';
 import { Relay } from '../../programs/gateway/drive/relay.js';
 import type { Failure } from '../../redis/outcome.js';
+import type { SimulationEnvironment } from './environment.js';
+import { once } from './events.js';
 import { Process } from './process.js';
-import type { SimulatedServer } from './server.js';
-import { publish } from './server-commands.js';
+import { publish, type SimulatedServer } from './server.js';
 
 const PUBLISH_BYTES = 45;
 /** The timeout of a drain, and of a request to another pod's relay, in milliseconds. */
@@ -24,6 +25,15 @@ const MAX_STALL_MS = 5000;
 /** Runs on the server. It calls `reply` with the function that runs on the client when the reply arrives. */
 export type RelayedRequest = (reply: (received: () => void) => void) => void;
 
+/** The part of the simulation that a gateway uses. */
+export interface RelayWorld extends SimulationEnvironment {
+  readonly servers: readonly SimulatedServer[];
+  readonly relays: readonly SimulatedRelay[];
+  readonly relayConfirmations: number;
+  readonly stallsGateways: boolean;
+  serverAt(address: string): SimulatedServer | undefined;
+}
+
 /**
  * The gateway of a pod in the durable profile. It runs the real `Relay`, and outlives the pod's server.
  *
@@ -34,8 +44,11 @@ export class SimulatedRelay extends Process {
   /** Each function closes one connection to the server if the server has dropped it. */
   private readonly connections = new Set<() => void>();
 
-  constructor(readonly server: SimulatedServer) {
-    super(server.world.events, server.network, server.host);
+  constructor(
+    readonly world: RelayWorld,
+    readonly server: SimulatedServer,
+  ) {
+    super(world.events, server.network, server.host);
     server.watch(this);
   }
 
@@ -50,8 +63,8 @@ export class SimulatedRelay extends Process {
 
   start(): void {
     this.begin();
-    const { server, life, events } = this;
-    const { servers, relayConfirmations: required, engine } = server.world;
+    const { world, server, life, events } = this;
+    const { servers, relayConfirmations: required, engine } = world;
     const peers = servers.filter((other) => other !== server).map(({ address }) => address);
     const after = (ms: number, run: () => void) => events.after(ms, () => this.receive(run, undefined, life));
     this.logic = new Relay({
@@ -61,9 +74,9 @@ export class SimulatedRelay extends Process {
       access: () => ({ peers, required, timeoutMs: engine.downAfter }),
       connect: () => new SimulatedRelayLink(this),
       askPeer: (address, done) => {
-        const peer = server.world.serverAt(address) as SimulatedServer;
+        const peer = world.serverAt(address) as SimulatedServer;
         const finish = this.onceInTime((view?: ReplicationView) => this.receive(() => done(view), undefined, life));
-        server.world.relays[peer.ordinal]?.connect(this.host, 'read', finish, (send) =>
+        world.relays[peer.ordinal]?.connect(this.host, 'read', finish, (send) =>
           send((reply) => {
             const view = viewOf(peer);
             reply(() => finish(view));
@@ -73,7 +86,7 @@ export class SimulatedRelay extends Process {
       report: {
         confirmed: () => {},
         closed: (_, count, cause) =>
-          count > 0 && server.world.note(() => [this.name, `closes ${count} connections: ${cause}`]),
+          count > 0 && world.note(() => [this.name, `closes ${count} connections: ${cause}`]),
       },
     });
   }
@@ -138,12 +151,7 @@ export class SimulatedRelay extends Process {
 
   /** Wraps `done` so that it runs once: at the first call, or without a value after the timeout. */
   private onceInTime<Value>(done: (value?: Value) => void): (value?: Value) => void {
-    let isDone = false;
-    const finish = (value?: Value) => {
-      if (isDone) return;
-      isDone = true;
-      done(value);
-    };
+    const finish = once(done);
     this.events.after(REQUEST_TIMEOUT_MS, () => finish());
     return finish;
   }
@@ -195,7 +203,7 @@ class SimulatedRelaySession {
       if (!this.isClosed) this.toClient(received);
       if (--this.held === 0 && this.serverEnded) this.close();
     });
-    const { random, isQuiet, stallsGateways } = this.gateway.server.world;
+    const { random, isQuiet, stallsGateways } = this.gateway.world;
     if (stallsGateways && !isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
   }
 }

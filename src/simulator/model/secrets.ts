@@ -1,28 +1,11 @@
+import type { SimulationEnvironment } from './environment.js';
+import type { CertificateModel, Credentials } from './process.js';
 import { Random } from './random.js';
 import type { SimulatedServer } from './server.js';
-import type { World } from './world.js';
-
-/** The password used for outgoing connections, and a second one that is also accepted during a rotation. */
-export interface SimulatedPasswords {
-  readonly used: string;
-  readonly accepted?: string;
-}
-
-export interface CertificateModel {
-  readonly id: string;
-  /** The expiry time, in simulated milliseconds. */
-  expiresAt: number;
-}
 
 /** The contents of the Secrets that are mounted in a pod. */
 export interface Mounted {
   readonly password: string;
-  readonly certificate: CertificateModel;
-}
-
-/** The passwords and certificate that a process runs with. */
-export interface Credentials {
-  readonly passwords: SimulatedPasswords;
   readonly certificate: CertificateModel;
 }
 
@@ -31,6 +14,11 @@ export interface Credentials {
  * to a minute or two.
  */
 export const MAX_MOUNT_DELAY_MS = 8000;
+
+interface SecretsWorld extends SimulationEnvironment {
+  readonly servers: readonly SimulatedServer[];
+  readonly pods: readonly { readonly host: number; mount(): void }[];
+}
 
 /** The password and certificate Secrets. A change reaches each pod after a random delay that differs by pod. */
 export class SimulatedSecrets {
@@ -44,7 +32,7 @@ export class SimulatedSecrets {
   private readonly random: Random;
   private changes = 1;
 
-  constructor(private readonly world: World) {
+  constructor(private readonly world: SecretsWorld) {
     this.random = new Random(world.setting.seed, 'secrets');
   }
 
@@ -97,33 +85,4 @@ export class SimulatedSecrets {
       else this.propagateTo(host, 1000);
     });
   }
-}
-
-/**
- * Describes the first pod or process that still uses an outdated password or certificate, ignoring the hosts in `lost`.
- * Returns an empty string if there is none.
- */
-export function findOutdatedCredentials(world: World, lost: ReadonlySet<number>): string {
-  const { password, certificate } = world.secrets;
-  for (const { name, host, server, sentinel, active } of world.pods) {
-    if (lost.has(host)) continue;
-    if (active.passwords.used !== password) return `pod-${name} uses ${active.passwords.used}`;
-    for (const process of [server, sentinel]) {
-      if (process === undefined) continue;
-      if (process.passwords.used !== password) return `${process.name} uses ${process.passwords.used}`;
-      // Sentinels are not restarted for a new certificate while a pod is missing.
-      if (process === sentinel && lost.size > 0) continue;
-      if (process.certificate.id !== certificate.id) return `${process.name} presents ${process.certificate.id}`;
-    }
-  }
-  return '';
-}
-
-/** Returns the name of a Sentinel that still counts a stale "master down" vote, or an empty string. */
-export function findStaleVotes(world: World, lost: ReadonlySet<number>): string {
-  if (lost.size > 0) return '';
-  const counting = world.sentinels.find(
-    ({ master, others }) => !master.subjectivelyDown && others.some((one) => one.reportsDown),
-  );
-  return counting === undefined ? '' : counting.name;
 }

@@ -1,23 +1,13 @@
-import type { Sentinel } from './sentinel.js';
-import type { Instance } from './sentinel-instance.js';
-import { vote } from './sentinel-votes.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
+import type { FailoverState, Instance, SentinelState } from './sentinel-state.js';
 import type { SimulatedServer } from './server.js';
 import { slaveof } from './server-commands.js';
-
-export type FailoverState =
-  | 'none'
-  | 'wait-start'
-  | 'select-replica'
-  | 'send-slaveof-noone'
-  | 'wait-promotion'
-  | 'reconf-replicas'
-  | 'update-config';
 
 /** How long a Sentinel waits to be elected, in milliseconds, as configured by the agents. */
 const ELECTION_TIMEOUT = 1000;
 const RECONF_TIMEOUT = 10_000;
 
-export function stepFailover(sentinel: Sentinel): void {
+export function stepFailover(sentinel: SentinelState): void {
   switch (sentinel.failover) {
     case 'wait-start':
       waitStart(sentinel);
@@ -36,7 +26,7 @@ export function stepFailover(sentinel: Sentinel): void {
   }
 }
 
-function waitStart(sentinel: Sentinel): void {
+function waitStart(sentinel: SentinelState): void {
   const elected = leaderOf(sentinel) === sentinel.id;
   if (!elected && !sentinel.forced) {
     const timeout = Math.min(ELECTION_TIMEOUT, sentinel.world.engine.failoverTimeout);
@@ -51,7 +41,7 @@ function waitStart(sentinel: Sentinel): void {
  * Counts the votes for the leader of a failover, and casts this Sentinel's vote. Returns the candidate whose votes
  * reach both a majority and the quorum, if there is one.
  */
-function leaderOf(sentinel: Sentinel): string | undefined {
+function leaderOf(sentinel: SentinelState): string | undefined {
   const votes = new Map<string, number>();
   const add = (leader: string) => {
     const count = (votes.get(leader) ?? 0) + 1;
@@ -82,7 +72,7 @@ function leaderOf(sentinel: Sentinel): string | undefined {
   return max >= needed ? winner : undefined;
 }
 
-function select(sentinel: Sentinel): void {
+function select(sentinel: SentinelState): void {
   const replica = selectReplica(sentinel);
   if (replica === undefined) {
     abort(sentinel, '-failover-abort-no-good-slave');
@@ -98,7 +88,7 @@ function select(sentinel: Sentinel): void {
  * Selects the replica to promote. Eligible replicas are ranked by lowest priority value, then highest offset, then
  * lowest run ID.
  */
-export function selectReplica(sentinel: Sentinel): Instance | undefined {
+export function selectReplica(sentinel: SentinelState): Instance | undefined {
   const { now, master, world } = sentinel;
   const { infoPeriod, pingPeriod } = world.engine;
   let longest = 10 * sentinel.downAfter;
@@ -121,7 +111,7 @@ export function selectReplica(sentinel: Sentinel): Instance | undefined {
   return best;
 }
 
-function promote(sentinel: Sentinel): void {
+function promote(sentinel: SentinelState): void {
   const replica = sentinel.promoted as Instance;
   if (replica.disconnected) {
     if (hasTimedOut(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
@@ -138,7 +128,7 @@ function promote(sentinel: Sentinel): void {
   setState(sentinel, 'wait-promotion');
 }
 
-function reconfigure(sentinel: Sentinel): void {
+function reconfigure(sentinel: SentinelState): void {
   const { now } = sentinel;
   const promoted = sentinel.promoted as Instance;
   let inProgress = sentinel.replicas.filter(({ reconf }) => reconf === 'sent' || reconf === 'inprog').length;
@@ -168,17 +158,91 @@ function reconfigure(sentinel: Sentinel): void {
   setState(sentinel, 'update-config');
 }
 
-function setState(sentinel: Sentinel, state: FailoverState): void {
+function setState(sentinel: SentinelState, state: FailoverState): void {
   sentinel.failover = state;
   sentinel.failoverChangedAt = sentinel.now;
 }
 
-function hasTimedOut(sentinel: Sentinel): boolean {
+function hasTimedOut(sentinel: SentinelState): boolean {
   return sentinel.now - sentinel.failoverChangedAt > sentinel.world.engine.failoverTimeout;
 }
 
-function abort(sentinel: Sentinel, reason: string): void {
+function abort(sentinel: SentinelState, reason: string): void {
   sentinel.clearFailover();
   if (sentinel.replicas.length > 0) for (const instance of sentinel.replicas) instance.promoted = false;
   sentinel.world.note(() => [sentinel.name, reason]);
+}
+
+export const MAX_DESYNC = 1000;
+
+/**
+ * Asks the other Sentinels whether the master is down, and requests their votes. If `forced` is true, it asks even if
+ * the usual interval between requests has not passed.
+ */
+export function askOthers(sentinel: SentinelState, forced: boolean): void {
+  const { now } = sentinel;
+  const { askPeriod, keepsVotes } = sentinel.world.engine;
+  if (keepsVotes && !sentinel.master.subjectivelyDown) return;
+  // `askWhetherDown` is a separate function for speed. Inlined here, it would slow this loop even if nothing is sent.
+  for (const other of sentinel.others) {
+    if (now - other.reportedDownAt > 5 * askPeriod) {
+      other.reportsDown = false;
+      other.leader = undefined;
+    }
+    if (!sentinel.master.subjectivelyDown || !other.connected) continue;
+    if (!forced && now - other.reportedDownAt < askPeriod) continue;
+    askWhetherDown(sentinel, other);
+  }
+}
+
+function askWhetherDown(sentinel: SentinelState, other: Instance): void {
+  const candidate = sentinel.failover === 'none' ? undefined : sentinel.id;
+  const { currentEpoch, life } = sentinel;
+  const { address } = sentinel.master;
+  const asked = other.target as SentinelState;
+  other.command(() => {
+    const reply = isMasterDown(asked, address, currentEpoch, candidate);
+    sentinel.network.send(asked.host, sentinel.host, () =>
+      sentinel.receive(() => {
+        if (sentinel.life !== life) return;
+        other.reportedDownAt = sentinel.now;
+        other.reportsDown = reply.down;
+        if (reply.leader === undefined) return;
+        other.leader = reply.leader;
+        other.leaderEpoch = reply.epoch;
+      }),
+    );
+  });
+}
+
+/** Handles `SENTINEL IS-MASTER-DOWN-BY-ADDR`. If `candidate` is given, the command also requests a vote. */
+export function isMasterDown(
+  sentinel: SentinelState,
+  address: MemberAddress,
+  epoch: number,
+  candidate?: string,
+): { down: boolean; leader?: string; epoch: number } {
+  const observed = sentinel.master.address === address;
+  const down = observed && sentinel.tiltSince === undefined && sentinel.master.subjectivelyDown;
+  if (!observed || candidate === undefined) return { down, epoch: 0 };
+  return { down, ...vote(sentinel, epoch, candidate) };
+}
+
+/**
+ * Votes for `candidate`, unless the Sentinel has already voted in `epoch` or has seen a later epoch. Returns the
+ * Sentinel's latest vote.
+ */
+function vote(sentinel: SentinelState, epoch: number, candidate: string): { leader?: string; epoch: number } {
+  if (epoch > sentinel.currentEpoch) {
+    sentinel.currentEpoch = epoch;
+    sentinel.flush();
+  }
+  if (sentinel.leaderEpoch < epoch && sentinel.currentEpoch <= epoch) {
+    sentinel.leader = candidate;
+    sentinel.leaderEpoch = sentinel.currentEpoch;
+    sentinel.flush();
+    sentinel.world.note(() => [sentinel.name, `votes for ${candidate} in epoch ${epoch}`]);
+    if (candidate !== sentinel.id) sentinel.failoverStartAt = sentinel.now + sentinel.world.random.below(MAX_DESYNC);
+  }
+  return { leader: sentinel.leader, epoch: sentinel.leaderEpoch };
 }

@@ -1,13 +1,8 @@
-import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
-import { Process } from './process.js';
-import { type FailoverState, selectReplica, stepFailover } from './sentinel-failover.js';
-import { PUBLISH_PERIOD, processInfo } from './sentinel-info.js';
-import { Instance } from './sentinel-instance.js';
-import { askOthers, MAX_DESYNC } from './sentinel-votes.js';
-import type { SimulatedServer } from './server.js';
-import { publish } from './server-commands.js';
+import { askOthers, MAX_DESYNC, selectReplica, stepFailover } from './sentinel-failover.js';
+import { type Hello, Instance, PUBLISH_PERIOD, SentinelState } from './sentinel-state.js';
+import { publish, type SimulatedServer } from './server.js';
+import { slaveof } from './server-commands.js';
 import type { SentinelFile, SimulatedVolume } from './volume.js';
-import type { ModelEvent, World } from './world.js';
 
 const TILT_TRIGGER = 2000;
 const HELLO_BYTES = 200;
@@ -23,53 +18,8 @@ const HELLO_BYTES = 200;
  *   server.
  * - A hello message with no new information is not sent.
  */
-export class Sentinel extends Process {
-  currentEpoch = 0;
-  configEpoch = 0;
-  /** The candidate that this Sentinel voted for in `leaderEpoch`. */
-  leader?: string;
-  leaderEpoch = 0;
-  master!: Instance;
-  replicas: Instance[] = [];
-  others: Instance[] = [];
-  objectivelyDown = false;
-  failover: FailoverState = 'none';
-  failoverEpoch = 0;
-  failoverStartAt = 0;
-  failoverChangedAt = 0;
-  forced = false;
-  promoted?: Instance;
-  downAfter = 0;
-  volume!: SimulatedVolume;
-  tiltSince?: number;
+export class Sentinel extends SentinelState {
   private timerAt = 0;
-
-  constructor(
-    readonly world: World,
-    readonly ordinal: number,
-    readonly address: MemberAddress,
-    /** The run ID. */
-    readonly id: string,
-    host: number,
-  ) {
-    super(world.events, world.network, host);
-  }
-
-  get now(): number {
-    return this.events.now;
-  }
-
-  get name(): string {
-    return `sentinel-${this.ordinal}`;
-  }
-
-  get pingPeriod(): number {
-    return this.world.engine.pingPeriod;
-  }
-
-  get failoverInProgress(): boolean {
-    return this.failover !== 'none';
-  }
 
   start(volume: SimulatedVolume, state: SentinelFile): void {
     this.begin();
@@ -156,12 +106,6 @@ export class Sentinel extends Process {
     if (now - instance.publishedAt > PUBLISH_PERIOD) this.hello(instance);
   }
 
-  /** Logs an event and publishes it to the agents that subscribe to this Sentinel. */
-  emit(line: string, event?: ModelEvent): void {
-    this.world.note(() => [this.name, line, event]);
-    this.world.notifyAgents(this);
-  }
-
   private checkObjectivelyDown(): void {
     let agree = 0;
     if (this.master.subjectivelyDown) {
@@ -201,18 +145,9 @@ export class Sentinel extends Process {
     const server = instance.target as SimulatedServer;
     instance.publish(() => {
       instance.publishedAt = this.now;
-      const hello = () => publish(server, HELLO_BYTES, () => server.world.spreadHello(server, this, message));
+      const hello = () => publish(server, HELLO_BYTES, () => this.world.spreadHello(server, this, message));
       server.receive(hello);
     });
-  }
-
-  helloMessage(): Hello {
-    const named = this.failover === 'reconf-replicas' || this.failover === 'update-config' ? this.promoted : undefined;
-    return {
-      currentEpoch: this.currentEpoch,
-      master: (named ?? this.master).target as SimulatedServer,
-      configEpoch: this.configEpoch,
-    };
   }
 
   /** Whether the hello message contains nothing new for this Sentinel. */
@@ -229,13 +164,6 @@ export class Sentinel extends Process {
     this.configEpoch = hello.configEpoch;
     if (hello.master !== this.master.target) this.switchTo(hello.master);
     else this.world.configured(this);
-  }
-
-  /** Makes the next timer run send hello messages to all instances. */
-  helloSoon(): void {
-    this.master.publishedAt -= PUBLISH_PERIOD + 1;
-    for (const instance of this.replicas) instance.publishedAt -= PUBLISH_PERIOD + 1;
-    for (const instance of this.others) instance.publishedAt -= PUBLISH_PERIOD + 1;
   }
 
   /** Switches to a new master (`+switch-master`). */
@@ -260,23 +188,8 @@ export class Sentinel extends Process {
     this.world.configured(this);
   }
 
-  clearFailover(): void {
-    this.failover = 'none';
-    this.forced = false;
-    this.promoted = undefined;
-  }
-
   refresh(instance: Instance, server: SimulatedServer): void {
     processInfo(this, instance, server);
-  }
-
-  flush(): void {
-    this.volume.sentinel = {
-      master: this.helloMessage().master.ordinal,
-      configEpoch: this.configEpoch,
-      leaderEpoch: this.leaderEpoch,
-      currentEpoch: this.currentEpoch,
-    };
   }
 
   /** Handles `SENTINEL FAILOVER`. Returns false if a failover is in progress or no replica can be promoted. */
@@ -311,8 +224,90 @@ export class Sentinel extends Process {
   }
 }
 
-export interface Hello {
-  readonly currentEpoch: number;
-  readonly master: SimulatedServer;
-  readonly configEpoch: number;
+/**
+ * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. The reply can make the Sentinel advance a
+ * failover or reconfigure the server.
+ */
+export function processInfo(sentinel: SentinelState, instance: Instance, server: SimulatedServer): void {
+  const { now } = sentinel;
+  instance.infoAt = now;
+  instance.runId = server.startedAt + 1;
+  const role = server.role;
+  if (role === 'replica') {
+    const follows = server.link.master?.address ?? '';
+    if (follows !== instance.follows) {
+      instance.follows = follows;
+      instance.configChangedAt = now;
+    }
+    instance.linkDownMs = server.link.downMs;
+    instance.linkUp = server.link.state === 'up';
+    instance.priority = server.priority;
+    instance.offset = server.replicaOffset;
+  } else {
+    instance.linkDownMs = 0;
+  }
+  if (role !== instance.roleReported) {
+    instance.roleReported = role;
+    instance.roleReportedAt = now;
+    if (role === 'replica') instance.configChangedAt = now;
+  }
+  if (sentinel.tiltSince !== undefined || instance.kind === 'master') return;
+  if (role === 'master') seenAsMaster(sentinel, instance);
+  else seenAsReplica(sentinel, instance);
+}
+
+function seenAsMaster(sentinel: SentinelState, instance: Instance): void {
+  const { now } = sentinel;
+  if (instance.promoted && sentinel.failover === 'wait-promotion') {
+    sentinel.configEpoch = sentinel.failoverEpoch;
+    sentinel.failover = 'reconf-replicas';
+    sentinel.failoverChangedAt = now;
+    sentinel.flush();
+    sentinel.world.configured(sentinel);
+    sentinel.emit(`+promoted-slave ${instance.address} in epoch ${sentinel.configEpoch}`);
+    sentinel.helloSoon();
+    return;
+  }
+  const wait = 4 * PUBLISH_PERIOD;
+  if (
+    !instance.promoted &&
+    masterLooksSane(sentinel) &&
+    noDownFor(instance, now, wait) &&
+    now - instance.roleReportedAt > wait
+  ) {
+    const { master } = sentinel;
+    instance.command(() => slaveof(instance.target as SimulatedServer, master.target as SimulatedServer));
+    sentinel.world.note(() => [sentinel.name, `+convert-to-slave ${instance.address}`]);
+  }
+}
+
+function seenAsReplica(sentinel: SentinelState, instance: Instance): void {
+  const { now } = sentinel;
+  const { failoverTimeout } = sentinel.world.engine;
+  const { master } = sentinel;
+  if (
+    instance.follows !== master.address &&
+    masterLooksSane(sentinel) &&
+    noDownFor(instance, now, failoverTimeout) &&
+    now - instance.configChangedAt > failoverTimeout
+  ) {
+    instance.command(() => slaveof(instance.target as SimulatedServer, master.target as SimulatedServer));
+    sentinel.world.note(() => [sentinel.name, `+fix-slave-config ${instance.address}`]);
+  }
+  if (instance.reconf === 'sent' && instance.follows === sentinel.promoted?.address) instance.reconf = 'inprog';
+  if (instance.reconf === 'inprog' && instance.linkUp) instance.reconf = 'done';
+}
+
+function masterLooksSane(sentinel: SentinelState): boolean {
+  const { master } = sentinel;
+  return (
+    master.roleReported === 'master' &&
+    !master.subjectivelyDown &&
+    !sentinel.objectivelyDown &&
+    sentinel.now - master.infoAt < 2 * sentinel.world.engine.infoPeriod
+  );
+}
+
+function noDownFor(instance: Instance, now: number, ms: number): boolean {
+  return instance.subjectivelyDownSince === 0 || now - instance.subjectivelyDownSince > ms;
 }

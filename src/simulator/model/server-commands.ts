@@ -1,9 +1,6 @@
 import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
+import type { WriteReply } from './ledger.js';
 import type { SimulatedServer } from './server.js';
-
-export type WriteReply =
-  | { readonly kind: 'ok'; readonly confirmed: number }
-  | { readonly kind: 'error'; readonly error: 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | 'UNBLOCKED' };
 
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
@@ -38,6 +35,7 @@ export function handleWrite(
   const index = server.branch.append(server.offset, WRITE_BYTES);
   server.count = index + 1;
   server.world.ledger.accepted(server, write, server.branch, index);
+  server.world.writeAccepted(server);
   server.changed(1);
   if (replicas === 0) {
     reply({ kind: 'ok', confirmed: 0 });
@@ -56,19 +54,6 @@ function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICA
   const { minReplicas, maxLag } = server.world.engine;
   const lacksReplicas = minReplicas > 0 && maxLag > 0 && server.feed.good < minReplicas;
   return lacksReplicas || server.lease.refuses ? 'NOREPLICAS' : undefined;
-}
-
-/** Handles PUBLISH. A master replicates the command, and delays it while writes are paused. */
-export function publish(server: SimulatedServer, bytes: number, run: () => void): void {
-  if (server.role === 'master' && server.isPaused) {
-    server.pauses.hold(run);
-    return;
-  }
-  if (server.role === 'master') {
-    server.offset += bytes;
-    server.feed.stream();
-  }
-  run();
 }
 
 /**

@@ -1,16 +1,26 @@
-import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
-import type { ScheduledEvent } from './events.js';
-import { Feed } from './feed.js';
-import { type Branch, type Dataset, depthOf } from './history.js';
-import { SimulatedLease } from './lease.js';
+import type { MemberAddress, ServerInfo } from '../../programs/agent/decide/observed-state.js';
+import type { SimulationEnvironment } from './environment.js';
+import { type FedReplica, Feed } from './feed.js';
+import { type Branch, depthOf } from './history.js';
+import type { WriteLedger } from './ledger.js';
 import { firstCron, MasterLink } from './link.js';
 import { type Channel, COMMANDS, REPLICATION } from './network.js';
-import { Outbox } from './outbox.js';
-import { Pause } from './pause.js';
-import { Process } from './process.js';
-import { ServerFile } from './server-file.js';
-import type { Disk, SimulatedVolume, Snapshot } from './volume.js';
-import type { World } from './world.js';
+import type { HandshakeResult, Process } from './process.js';
+import type { Random } from './random.js';
+import { Outbox, ServerFile } from './server-file.js';
+import { Pause, ServerState } from './server-state.js';
+import { Disk, type SimulatedVolume, type Snapshot } from './volume.js';
+
+/** The part of the simulation that a server reports to. */
+export interface ServerWorld extends SimulationEnvironment {
+  readonly ledger: WriteLedger;
+  readonly hostileClient?: { readonly server: ServerState; replicasOf(server: ServerState): ServerInfo['replicas'] };
+  newTerm(server: SimulatedServer): number;
+  termEnded(server: SimulatedServer): void;
+  writeAccepted(server: SimulatedServer): void;
+  clientsDropped(server: SimulatedServer): void;
+  leaseRenewed(server: ServerState): void;
+}
 
 export interface StartAs {
   readonly master?: SimulatedServer;
@@ -30,55 +40,28 @@ const PING_PERIOD_SECONDS = 10;
  *
  * Simplified: the data is a list of numbered writes. Expiry, eviction, scripts and `maxclients` are not modelled.
  */
-export class SimulatedServer extends Process {
+export class SimulatedServer extends ServerState {
   readonly channel = REPLICATION;
-  role: 'master' | 'replica' = 'master';
   priority = 0;
   /** The epoch whose replicas this server accepts. It stands for the ACL user of that epoch. */
   admittedEpoch?: number;
-  /** The epoch whose ACL user this server replicates with. Undefined for the login that every server accepts. */
-  loginEpoch?: number;
-  /** Whether the server has a replication backlog (`repl_backlog_active`). */
-  hasBacklog = false;
-  branch!: Branch;
-  count = 0;
-  /** The replication offset. */
-  offset = 0;
-  /** The previous replication ID, and the offset up to which it is valid (`replid2`). */
-  previous?: { readonly replicationId: number; readonly offset: number };
   readonly feed: Feed;
   readonly link: MasterLink;
   readonly file: ServerFile;
   readonly lease = new SimulatedLease(this);
   readonly pauses: Pause;
-  loading = false;
-  /** Whether the server has been a master or has synced with one since it started. */
-  hasSynced = false;
   changes = 0;
-  /**
-   * Overrides how long each full sync from this server takes, in milliseconds. A restart clears the override.
-   * @default - a random duration
-   */
-  copyMs?: number;
   /**
    * This server's number in the run's sequence of masters: 1 for the first master, 2 for the next, and so on. The
    * server gets a new number each time it becomes master.
    */
   term = 0;
-  volume!: SimulatedVolume;
   private backlogFrom = 0;
   private readonly outbox = new Outbox(this);
-  /** Whether an event loop iteration is in progress. */
-  isInTurn = false;
   private loops = 0;
-  /**
-   * The number of times that the server has disconnected all clients. A client can compare it with the value at the
-   * time it connected, to detect that it was disconnected.
-   */
-  clients = 0;
 
   constructor(
-    readonly world: World,
+    readonly world: ServerWorld,
     readonly ordinal: number,
     readonly address: MemberAddress,
     host: number,
@@ -89,14 +72,6 @@ export class SimulatedServer extends Process {
     this.link = new MasterLink(this);
     this.file = new ServerFile(this);
     this.pauses = new Pause(this);
-  }
-
-  get now(): number {
-    return this.events.now;
-  }
-
-  get dataset(): Dataset {
-    return { branch: this.branch, count: this.count };
   }
 
   /** Starts the process and loads the data from the volume. */
@@ -148,12 +123,6 @@ export class SimulatedServer extends Process {
     this.term = this.world.newTerm(this);
   }
 
-  later(ms: number, life: number, run: () => void): ScheduledEvent {
-    return this.events.after(ms, () => {
-      if (this.alive && this.life === life) run();
-    });
-  }
-
   private cronIn(ms: number, life: number): void {
     this.later(ms, life, () => {
       this.cronIn(1000, life);
@@ -175,11 +144,6 @@ export class SimulatedServer extends Process {
   /** Sends a message. Under `appendfsync always`, the message is delayed until the pending fsync has finished. */
   override send(to: number, run: () => void, since?: number, channel: Channel = COMMANDS): void {
     if (!this.outbox.add(to, run, since, channel)) this.network.send(this.host, to, run, since, channel);
-  }
-
-  /** Sends a message to another server over a replication connection. `since` is when that connection was opened. */
-  replicate(to: SimulatedServer, run: () => void, since: number): void {
-    this.send(to.host, () => to.receive(run, undefined, undefined, REPLICATION), since, REPLICATION);
   }
 
   protected override get readsReplicationFirst(): boolean {
@@ -235,7 +199,7 @@ export class SimulatedServer extends Process {
     }
     if (this.role === 'replica' && this.link.master === master) return true;
     if (master === this.world.hostileClient?.server)
-      this.world.checks.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
+      this.world.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
     const wasMaster = this.role === 'master';
     if (wasMaster) this.world.termEnded(this);
     this.feed.breakWaits();
@@ -269,7 +233,7 @@ export class SimulatedServer extends Process {
     return this.link.state === 'loading' || this.link.state === 'copying' || this.offset === 0 ? 1 : this.offset;
   }
 
-  syncAsked(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
+  syncAsked(replica: FedReplica, link: number, replicationId: number, offset: number): void {
     const isReady = !this.loading && (this.role === 'master' || this.link.state === 'up');
     const isAdmitted = replica.loginEpoch === undefined || replica.loginEpoch === this.admittedEpoch;
     if (!isReady || !isAdmitted || this.handshake({ used: replica.passwords.used }) !== 'in') {
@@ -347,5 +311,89 @@ export class SimulatedServer extends Process {
       if (this.link.master === other) this.link.masterEnded(life);
     };
     this.receive(take, undefined, undefined, REPLICATION);
+  }
+}
+
+/** Handles PUBLISH. A master replicates the command, and delays it while writes are paused. */
+export function publish(server: SimulatedServer, bytes: number, run: () => void): void {
+  if (server.role === 'master' && server.isPaused) {
+    server.pauses.hold(run);
+    return;
+  }
+  if (server.role === 'master') {
+    server.offset += bytes;
+    server.feed.stream();
+  }
+  run();
+}
+
+/** The size of a lease renewal in the replication stream. */
+const RENEWAL_BYTES = 60;
+
+/**
+ * Simulates the master's lease: the server refuses writes unless its agent keeps renewing the lease
+ * (src/programs/agent/act/lease.ts).
+ *
+ * Each renewal starts two timers in the server. The first blocks writes when the lease expires, and the second allows
+ * them again later. The timers are cancelled when the agent's connection closes or the server becomes a replica.
+ */
+class SimulatedLease {
+  /** The number of renewals so far. Replicas receive it with the replication stream. */
+  renewals = 0;
+  /** Whether the server refuses writes because the lease has expired. */
+  refuses = false;
+  private generation = 0;
+
+  constructor(private readonly server: SimulatedServer) {}
+
+  hold(ms: number, refuseMs: number, onExpired: () => void): void {
+    const { server } = this;
+    this.refuses = false;
+    const generation = ++this.generation;
+    if (server.role !== 'master' || server.isPaused) return;
+    this.renewals++;
+    publish(server, RENEWAL_BYTES, () => {});
+    this.after(ms, generation, () => {
+      this.refuses = true;
+      onExpired();
+      this.after(refuseMs, generation, () => {
+        this.refuses = false;
+      });
+    });
+  }
+
+  end(mayWrite = false): void {
+    this.generation++;
+    if (mayWrite) this.refuses = false;
+  }
+
+  start(): void {
+    this.end(true);
+  }
+
+  private after(ms: number, generation: number, run: () => void): void {
+    const { server } = this;
+    server.later(ms, server.life, () =>
+      server.receive(() => {
+        if (generation === this.generation) run();
+      }),
+    );
+  }
+}
+
+/** A server outside the topology. It accepts every password, and never counts as a master of the topology. */
+export class ForeignServer extends SimulatedServer {
+  constructor(world: ServerWorld, address: string, random: Random) {
+    super(world, -1, address, world.clientHost, new Disk(random, world.setting.fsyncMs));
+  }
+
+  override get name(): string {
+    return this.address;
+  }
+
+  protected override startTerm(): void {}
+
+  override handshake(): HandshakeResult {
+    return 'in';
   }
 }

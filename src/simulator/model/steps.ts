@@ -6,11 +6,11 @@ import type { PasswordHost, PasswordReply } from '../../programs/agent/drive/pas
 import type { RenewalHost } from '../../programs/agent/drive/renewal.js';
 import type { StaleVotesHost } from '../../programs/agent/drive/stale-votes.js';
 import type { OutcomeKind } from '../../redis/outcome.js';
-import type { SimulatedAgent } from './agent.js';
-import type { SimulatedConnection } from './connection.js';
+import type { AgentProcess, SimulatedConnection } from './agent-process.js';
+import { once } from './events.js';
 import type { Process } from './process.js';
+import { flagsOfOthers, isStable, seesDown } from './queries.js';
 import type { Sentinel } from './sentinel.js';
-import { flagsOfOthers, isStable, seesDown } from './sentinel-replies.js';
 
 /** The timeout for a request, in milliseconds. */
 const REQUEST_TIMEOUT_MS = 1000;
@@ -21,7 +21,7 @@ const FILE_SIGNAL_DELAY_MS = 2;
  * clearing stale Sentinel votes.
  */
 abstract class StepHost {
-  constructor(protected readonly agent: SimulatedAgent) {}
+  constructor(protected readonly agent: AgentProcess) {}
 
   get plan() {
     return this.agent.plan;
@@ -59,7 +59,7 @@ abstract class StepHost {
 export class SimulatedPassword extends StepHost implements PasswordHost {
   readonly parts: readonly PasswordProcess[];
 
-  constructor(agent: SimulatedAgent) {
+  constructor(agent: AgentProcess) {
     super(agent);
     const { hasServer, hasSentinel } = agent.plan;
     this.parts = [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
@@ -137,12 +137,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
   private ping(process: Process, password: string, done: (kind: OutcomeKind) => void): void {
     const { agent } = this;
     const { network, events } = agent.world;
-    let isOver = false;
-    const end = (kind: OutcomeKind) => {
-      if (isOver) return;
-      isOver = true;
-      done(kind);
-    };
+    const end = once(done);
     agent.later(REQUEST_TIMEOUT_MS, () => end('silent'));
     network.connect(agent.host, process.host, () => {
       const since = events.now;

@@ -1,8 +1,8 @@
+import { SimulatedWriter } from '../model/clients.js';
 import { bothWays } from '../model/fault-injector.js';
 import { COMMANDS, type Impairment, REPLICATION, REPORTS } from '../model/network.js';
 import { detailsOf, type Random } from '../model/random.js';
 import type { SimulatedServer } from '../model/server.js';
-import { SimulatedWriter } from '../model/writer.js';
 import { FAULTS_END, type Fault } from './faults.js';
 import type { FaultEffect, FaultEffects, FaultSchedule } from './schedule.js';
 

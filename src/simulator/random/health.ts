@@ -30,3 +30,32 @@ export function findHealthProblem(world: World, victims: Victims): string {
   }
   return '';
 }
+
+/**
+ * Describes the first pod or process that still uses an outdated password or certificate, ignoring the hosts in `lost`.
+ * Returns an empty string if there is none.
+ */
+export function findOutdatedCredentials(world: World, lost: ReadonlySet<number>): string {
+  const { password, certificate } = world.secrets;
+  for (const { name, host, server, sentinel, active } of world.pods) {
+    if (lost.has(host)) continue;
+    if (active.passwords.used !== password) return `pod-${name} uses ${active.passwords.used}`;
+    for (const process of [server, sentinel]) {
+      if (process === undefined) continue;
+      if (process.passwords.used !== password) return `${process.name} uses ${process.passwords.used}`;
+      // Sentinels are not restarted for a new certificate while a pod is missing.
+      if (process === sentinel && lost.size > 0) continue;
+      if (process.certificate.id !== certificate.id) return `${process.name} presents ${process.certificate.id}`;
+    }
+  }
+  return '';
+}
+
+/** Returns the name of a Sentinel that still counts a stale "master down" vote, or an empty string. */
+export function findStaleVotes(world: World, lost: ReadonlySet<number>): string {
+  if (lost.size > 0) return '';
+  const counting = world.sentinels.find(
+    ({ master, others }) => !master.subjectivelyDown && others.some((one) => one.reportsDown),
+  );
+  return counting === undefined ? '' : counting.name;
+}

@@ -4,8 +4,7 @@ import { runInThreads, serveTasks } from '../pool.js';
 import { batchesOf } from '../seeds.js';
 import { type Arguments, parseArguments, USAGE } from './arguments.js';
 import { drawFaults, type Fault } from './faults.js';
-import { runSeed, type SeedOutcome } from './run.js';
-import { shrink } from './shrink.js';
+import { runSeed, type SeedOutcome, shrink } from './run.js';
 import { explanation, line } from './timeline.js';
 import { addOutcome, newTotals, type SeedFailure, summary } from './totals.js';
 

@@ -1,12 +1,12 @@
-import type { InvariantViolation } from '../model/checks.js';
+import type { Differences } from '../model/agent.js';
+import type { Invariant, InvariantViolation, Note } from '../model/environment.js';
 import { Branch, type Dataset } from '../model/history.js';
 import type { SimulatedPod } from '../model/pod.js';
-import { findOutdatedCredentials, findStaleVotes } from '../model/secrets.js';
 import { drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
-import { type Differences, type Note, World } from '../model/world.js';
+import { World } from '../model/world.js';
 import { FAULT_EFFECTS } from './effects.js';
 import { drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
-import { findHealthProblem } from './health.js';
+import { findHealthProblem, findOutdatedCredentials, findStaleVotes } from './health.js';
 import { FaultSchedule } from './schedule.js';
 
 /** The minimum simulated duration of a run, in milliseconds. */
@@ -80,7 +80,7 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const { checks, ledger } = world;
   return {
     setting,
-    violations: checks.violations,
+    violations: world.violations,
     virtualMs: world.events.now,
     faults: schedule.counts,
     failovers: checks.failovers,
@@ -214,4 +214,58 @@ function copiesOf({ servers, pods }: World): Dataset[] {
     const { aof, damaged } = (pods[server.host] as SimulatedPod).volume;
     return server.alive && !server.loading ? server.dataset : (!damaged && aof?.written) || NO_DATA;
   });
+}
+
+export interface Shrunk {
+  readonly faults: readonly Fault[];
+  readonly outcome: SeedOutcome;
+}
+
+/**
+ * Reduces a failing schedule to fewer and shorter faults that still violate the invariant. It tries removing half of
+ * the faults, then a quarter, and so on down to single faults (Zeller's ddmin). It then repeatedly halves the duration
+ * of each remaining fault.
+ */
+export function shrink(seed: number, invariant: Invariant, options: SeedOptions = {}): Shrunk {
+  const setting = options.setting ?? drawSetting(seed, options);
+  const attempt = (faults: readonly Fault[]): SeedOutcome | undefined => {
+    const outcome = runSeed(seed, { ...options, setting, faults });
+    return outcome.violations.some((violation) => violation.invariant === invariant) ? outcome : undefined;
+  };
+  let faults: readonly Fault[] = options.faults ?? drawFaults(setting, options.kinds);
+  let outcome = attempt(faults);
+  if (outcome === undefined) throw new Error(`seed ${seed} does not violate '${invariant}'`);
+  for (let size = Math.ceil(faults.length / 2); faults.length > 0; ) {
+    const found = withoutSome(faults, size, attempt);
+    if (found) {
+      ({ faults, outcome } = found);
+      size = Math.min(size, faults.length);
+    } else if (size <= 1) break;
+    else size = Math.ceil(size / 2);
+  }
+  for (let index = 0; index < faults.length; index++) {
+    for (;;) {
+      const fault = faults[index] as Fault;
+      if (fault.lasts < 100 || fault.lasts === Number.POSITIVE_INFINITY) break;
+      const shorter = faults.with(index, { ...fault, lasts: Math.round(fault.lasts / 2) });
+      const found = attempt(shorter);
+      if (!found) break;
+      faults = shorter;
+      outcome = found;
+    }
+  }
+  return { faults, outcome };
+}
+
+function withoutSome(
+  faults: readonly Fault[],
+  size: number,
+  attempt: (faults: readonly Fault[]) => SeedOutcome | undefined,
+) {
+  for (let from = 0; from < faults.length; from += size) {
+    const rest = faults.filter((_, index) => index < from || index >= from + size);
+    const outcome = attempt(rest);
+    if (outcome) return { faults: rest, outcome };
+  }
+  return undefined;
 }

@@ -1,8 +1,9 @@
 import { FaultInjector, type ProcessKind } from '../model/fault-injector.js';
 import { detailsOf } from '../model/random.js';
-import { findOutdatedCredentials, MAX_MOUNT_DELAY_MS } from '../model/secrets.js';
+import { MAX_MOUNT_DELAY_MS } from '../model/secrets.js';
 import type { World } from '../model/world.js';
 import { type Fault, type FaultKind, isChange, type SecretChange } from './faults.js';
+import { findOutdatedCredentials } from './health.js';
 import { Victims } from './victims.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { Invariant } from '../model/checks.js';
+import type { Invariant } from '../model/environment.js';
 import { type FaultKind, KINDS } from './faults.js';
 import type { SeedOutcome } from './run.js';
 

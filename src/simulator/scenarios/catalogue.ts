@@ -1,12 +1,7 @@
-import { DISKS } from './catalogue/disks.js';
 import type { NamedFault } from './catalogue/fault.js';
-import { NODES } from './catalogue/nodes.js';
-import { PODS } from './catalogue/pods.js';
-import { SERVERS } from './catalogue/servers.js';
-import { SIDECARS } from './catalogue/sidecars.js';
-import { VOLUMES } from './catalogue/volumes.js';
-
-export type { NamedFault } from './catalogue/fault.js';
+import { NODES, PODS } from './catalogue/nodes.js';
+import { SERVERS, SIDECARS } from './catalogue/processes.js';
+import { DISKS, VOLUMES } from './catalogue/volumes.js';
 
 /**
  * All predefined faults. A fault that is also tested on a real cluster has the same name in test/e2e/faults/catalogue.

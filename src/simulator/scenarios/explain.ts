@@ -1,5 +1,5 @@
 import type { EventName } from '../../contract/agent-events.js';
-import type { ModelEvent, Note } from '../model/world.js';
+import type { ModelEvent, Note } from '../model/environment.js';
 import type { FaultResult } from './measure.js';
 import type { Shape } from './shape.js';
 

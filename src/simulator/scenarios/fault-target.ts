@@ -1,6 +1,6 @@
+import { SimulatedWriter } from '../model/clients.js';
 import { bothWays, FaultInjector, type ProcessKind } from '../model/fault-injector.js';
 import type { World } from '../model/world.js';
-import { SimulatedWriter } from '../model/writer.js';
 import { type Placement, podsInZone, podsOnNode } from './placement.js';
 
 /** The minimum and maximum time from power-on until a node starts its pods, in milliseconds. */

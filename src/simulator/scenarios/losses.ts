@@ -1,4 +1,3 @@
-import { holds } from '../model/history.js';
 import type { World } from '../model/world.js';
 
 export interface Losses {
@@ -15,13 +14,6 @@ export interface Losses {
 export function lossesOf(world: World): Losses | undefined {
   const master = world.newestMaster();
   if (master === undefined) return undefined;
-  const { dataset } = master;
-  let acknowledged = 0;
-  let confirmed = 0;
-  for (const { acknowledgedAt, confirmedAt, branch, index } of world.ledger.entries) {
-    if (acknowledgedAt === undefined || branch === undefined || holds(dataset, branch, index)) continue;
-    acknowledged++;
-    if (confirmedAt !== undefined) confirmed++;
-  }
-  return { acknowledged, confirmed };
+  const { acknowledged, confirmed } = world.ledger.missing(master.dataset);
+  return { acknowledged: acknowledged.length, confirmed: confirmed.length };
 }

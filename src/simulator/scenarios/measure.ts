@@ -1,10 +1,10 @@
+import type { Note } from '../model/environment.js';
 import { Random } from '../model/random.js';
-import type { Note } from '../model/world.js';
 import { actionOf } from './actions.js';
-import { findFault, type NamedFault } from './catalogue.js';
-import type { Load } from './conditions.js';
+import type { NamedFault } from './catalogue/fault.js';
+import { findFault } from './catalogue.js';
 import { lossesOf } from './losses.js';
-import { ScenarioRun } from './scenario-run.js';
+import { type Load, ScenarioRun } from './scenario-run.js';
 import type { Shape } from './shape.js';
 
 /** The result of one fault with one seed. Durations are in milliseconds. */

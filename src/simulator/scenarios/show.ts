@@ -1,5 +1,6 @@
 import { actionOf } from './actions.js';
-import { findFault, type NamedFault } from './catalogue.js';
+import type { NamedFault } from './catalogue/fault.js';
+import { findFault } from './catalogue.js';
 import { injectionTime } from './measure.js';
 import { FULL_RATE_LEAD_MS } from './scenario-run.js';
 import { DEFAULT_URL_STATE, formatUrlState, type UrlState } from './url-state.js';

@@ -1,6 +1,5 @@
 import { serveTasks } from '../pool.js';
-import { type JobProgress, runBatch, runJob, type SimulationJob } from './job.js';
-import type { ResultRow } from './rerun.js';
+import { type JobProgress, type ResultRow, runBatch, runJob, type SimulationJob } from './job.js';
 
 export { shapeOf } from './shape.js';
 export { urlStateOfRun } from './show.js';

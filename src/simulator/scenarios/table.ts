@@ -1,8 +1,7 @@
 import { findFault } from './catalogue.js';
 import { time } from './figures.js';
-import type { SimulationJob } from './job.js';
+import type { ResultRow, SimulationJob } from './job.js';
 import { agrees, measuredOf } from './measured.js';
-import type { ResultRow } from './rerun.js';
 import { describeShape } from './shape.js';
 
 const HEADERS = ['median', 'p99', 'worst (seed)', 'lost', 'confirmed', 'refused', 'healthy'];

@@ -1,10 +1,10 @@
 import { describeSetting } from '../model/setting.js';
 import { line } from '../random/timeline.js';
-import { settingOf } from './conditions.js';
 import { explainRun } from './explain.js';
 import { figuresText } from './figures.js';
+import { rerun } from './job.js';
 import type { Measurement } from './measure.js';
-import { rerun } from './rerun.js';
+import { settingOf } from './scenario-run.js';
 
 /** How long before the fault the timeline starts, in milliseconds. */
 const LEAD_TIME_MS = 500;

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { isList } from '../../../src/redis/outcome.js';
 import { type Dataset, depthOf } from '../../../src/simulator/model/history.js';
-import { viewOf } from '../../../src/simulator/model/sentinel-replies.js';
+import { viewOf } from '../../../src/simulator/model/queries.js';
 import type { World } from '../../../src/simulator/model/world.js';
 import { playModel } from './support/model.js';
 import { Engines, playReal } from './support/real.js';

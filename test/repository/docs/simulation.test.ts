@@ -13,7 +13,7 @@ it('lists exactly the fault kinds of the simulator', () => {
 it.each([
   [
     'invariant',
-    'src/simulator/model/checks.ts',
+    'src/simulator/model/environment.ts',
     /export type Invariant =\n([\s\S]*?);/,
     'What must hold',
     /^\| ([a-z -]+) \| /gim,

@@ -8,7 +8,7 @@ import type {
   RequestEnd,
 } from '../../../src/programs/agent/drive/peer-connection.js';
 import type { ConfirmationResult, Transport } from '../../../src/programs/agent/drive/transport.js';
-import type { SimulatedQuery } from '../../../src/simulator/model/connection.js';
+import type { SimulatedQuery } from '../../../src/simulator/model/agent-process.js';
 import type { SettingOptions } from '../../../src/simulator/model/setting.js';
 import { runSeed } from '../../../src/simulator/random/run.js';
 import type { RecordedReply } from './replies.js';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
 import { LEASE_MS } from '../../../src/programs/agent/decide/lease.js';
 import type { Decide } from '../../../src/programs/agent/drive/driver.js';
-import type { Differences } from '../../../src/simulator/model/world.js';
+import type { Differences } from '../../../src/simulator/model/agent.js';
 import type { Fault } from '../../../src/simulator/random/faults.js';
 import { runSeed, type SeedOptions } from '../../../src/simulator/random/run.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';

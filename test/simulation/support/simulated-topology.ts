@@ -1,9 +1,10 @@
-import type { Invariant } from '../../../src/simulator/model/checks.js';
+import type { Differences } from '../../../src/simulator/model/agent.js';
+import type { Invariant } from '../../../src/simulator/model/environment.js';
 import { bothWays, FaultInjector } from '../../../src/simulator/model/fault-injector.js';
 import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
 import type { SimulatedServer } from '../../../src/simulator/model/server.js';
 import { drawSetting, type Setting, type SettingOptions } from '../../../src/simulator/model/setting.js';
-import { type Differences, World } from '../../../src/simulator/model/world.js';
+import { World } from '../../../src/simulator/model/world.js';
 import { line } from '../../../src/simulator/random/timeline.js';
 
 const STEP_MS = 50;
@@ -98,7 +99,7 @@ export class SimulatedTopology {
 
   /** The invariants that have been violated so far. */
   get violations(): Invariant[] {
-    return this.world.checks.violations.map(({ invariant }) => invariant);
+    return this.world.violations.map(({ invariant }) => invariant);
   }
 
   /** The numbers of acknowledged and of confirmed writes that the current master lacks. */

@@ -1,5 +1,5 @@
 import { Random } from '../../../../src/simulator/model/random.js';
-import { isMasterDown } from '../../../../src/simulator/model/sentinel-votes.js';
+import { isMasterDown } from '../../../../src/simulator/model/sentinel-failover.js';
 import { handleWrite } from '../../../../src/simulator/model/server-commands.js';
 import { drawSetting, type Setting } from '../../../../src/simulator/model/setting.js';
 import { World } from '../../../../src/simulator/model/world.js';

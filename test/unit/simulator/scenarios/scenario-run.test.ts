@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Note } from '../../../../src/simulator/model/world.js';
+import type { Note } from '../../../../src/simulator/model/environment.js';
 import { line } from '../../../../src/simulator/random/timeline.js';
 import { parseAction } from '../../../../src/simulator/scenarios/actions.js';
 import { ScenarioRun } from '../../../../src/simulator/scenarios/scenario-run.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../../src/simulator/random/run.js';
 import { line } from '../../../../src/simulator/random/timeline.js';
-import { rerun } from '../../../../src/simulator/scenarios/rerun.js';
+import { rerun } from '../../../../src/simulator/scenarios/job.js';
 import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';
 import { urlStateOfRun } from '../../../../src/simulator/scenarios/show.js';
 import { narrationAt, STORIES } from '../../../../src/simulator/scenarios/stories.js';

@@ -1,10 +1,11 @@
+import type { WriteReply } from './ledger.js';
 import type { Process } from './process.js';
 import { Random } from './random.js';
-import type { RelayedRequest, SimulatedRelay } from './relay.js';
+import type { RelayedRequest, RelayWorld, SimulatedRelay } from './relay.js';
 import type { Sentinel } from './sentinel.js';
-import type { SimulatedServer } from './server.js';
-import { handleWrite, type WriteReply } from './server-commands.js';
-import type { World } from './world.js';
+import type { SentinelWorld } from './sentinel-state.js';
+import type { ServerWorld, SimulatedServer } from './server.js';
+import { handleWrite } from './server-commands.js';
 
 const REPLY_TIMEOUT_MS = 1000;
 const WAIT_TIMEOUT_MS = 500;
@@ -39,7 +40,7 @@ export class SimulatedWriter {
   stopped = false;
 
   constructor(
-    private readonly world: World,
+    private readonly world: RelayWorld & ServerWorld & SentinelWorld,
     readonly host: number,
     index: number,
     /**
@@ -190,4 +191,23 @@ export class SimulatedWriter {
     if (server.alive && server.life === this.life && server.clients === this.clients) return;
     this.leave(10);
   }
+}
+
+/** A client that reads the master's whole dataset instead of writing. The ledger checks each result. */
+export class SimulatedReader extends SimulatedWriter {
+  protected override request(server: SimulatedServer, done: () => void): RelayedRequest {
+    return readRequest(server, done);
+  }
+}
+
+/** Begins a read. `done` is called if the client gets the reply. */
+export function readRequest(server: SimulatedServer, done: () => void): RelayedRequest {
+  const check = server.world.ledger.beginRead(server);
+  return (reply) => {
+    const { dataset, loading } = server;
+    reply(() => {
+      if (!loading) check(dataset);
+      done();
+    });
+  };
 }

@@ -1,6 +1,126 @@
-import type { Process } from './process.js';
-import type { Sentinel } from './sentinel.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
+import type { ModelEvent, SimulationEnvironment } from './environment.js';
+import { Process } from './process.js';
 import type { SimulatedServer } from './server.js';
+import type { SimulatedVolume } from './volume.js';
+
+export type FailoverState =
+  | 'none'
+  | 'wait-start'
+  | 'select-replica'
+  | 'send-slaveof-noone'
+  | 'wait-promotion'
+  | 'reconf-replicas'
+  | 'update-config';
+
+export interface Hello {
+  readonly currentEpoch: number;
+  readonly master: SimulatedServer;
+  readonly configEpoch: number;
+}
+
+/** The interval between a Sentinel's hello messages, in milliseconds. */
+export const PUBLISH_PERIOD = 2000;
+
+/** The part of the simulation that a Sentinel monitors and reports to. */
+export interface SentinelWorld extends SimulationEnvironment {
+  readonly servers: readonly SimulatedServer[];
+  readonly sentinels: readonly SentinelState[];
+  readonly checks: { promotes(orderedAt: number): void };
+  configured(sentinel: SentinelState): void;
+  notifyAgents(sentinel: SentinelState): void;
+  promoting(server: SimulatedServer, by: string, epoch?: number): void;
+  spreadHello(server: SimulatedServer, from: SentinelState | undefined, hello: Hello): void;
+}
+
+/** The state of a simulated Sentinel, on which its votes, failovers and handling of INFO operate. */
+export abstract class SentinelState extends Process {
+  currentEpoch = 0;
+  configEpoch = 0;
+  /** The candidate that this Sentinel voted for in `leaderEpoch`. */
+  leader?: string;
+  leaderEpoch = 0;
+  master!: Instance;
+  replicas: Instance[] = [];
+  others: Instance[] = [];
+  objectivelyDown = false;
+  failover: FailoverState = 'none';
+  failoverEpoch = 0;
+  failoverStartAt = 0;
+  failoverChangedAt = 0;
+  forced = false;
+  promoted?: Instance;
+  downAfter = 0;
+  volume!: SimulatedVolume;
+  tiltSince?: number;
+
+  constructor(
+    readonly world: SentinelWorld,
+    readonly ordinal: number,
+    readonly address: MemberAddress,
+    /** The run ID. */
+    readonly id: string,
+    host: number,
+  ) {
+    super(world.events, world.network, host);
+  }
+
+  get now(): number {
+    return this.events.now;
+  }
+
+  get name(): string {
+    return `sentinel-${this.ordinal}`;
+  }
+
+  get pingPeriod(): number {
+    return this.world.engine.pingPeriod;
+  }
+
+  get failoverInProgress(): boolean {
+    return this.failover !== 'none';
+  }
+
+  /** Logs an event and publishes it to the agents that subscribe to this Sentinel. */
+  emit(line: string, event?: ModelEvent): void {
+    this.world.note(() => [this.name, line, event]);
+    this.world.notifyAgents(this);
+  }
+
+  helloMessage(): Hello {
+    const named = this.failover === 'reconf-replicas' || this.failover === 'update-config' ? this.promoted : undefined;
+    return {
+      currentEpoch: this.currentEpoch,
+      master: (named ?? this.master).target as SimulatedServer,
+      configEpoch: this.configEpoch,
+    };
+  }
+
+  /** Makes the next timer run send hello messages to all instances. */
+  helloSoon(): void {
+    this.master.publishedAt -= PUBLISH_PERIOD + 1;
+    for (const instance of this.replicas) instance.publishedAt -= PUBLISH_PERIOD + 1;
+    for (const instance of this.others) instance.publishedAt -= PUBLISH_PERIOD + 1;
+  }
+
+  clearFailover(): void {
+    this.failover = 'none';
+    this.forced = false;
+    this.promoted = undefined;
+  }
+
+  flush(): void {
+    this.volume.sentinel = {
+      master: this.helloMessage().master.ordinal,
+      configEpoch: this.configEpoch,
+      leaderEpoch: this.leaderEpoch,
+      currentEpoch: this.currentEpoch,
+    };
+  }
+
+  /** Processes a server's reply to INFO. */
+  abstract refresh(instance: Instance, server: SimulatedServer): void;
+}
 
 const MIN_LINK_RECONNECT = 15_000;
 
@@ -57,8 +177,8 @@ export class Instance {
   private queue: (() => void)[] = [];
 
   constructor(
-    private readonly sentinel: Sentinel,
-    readonly target: SimulatedServer | Sentinel,
+    private readonly sentinel: SentinelState,
+    readonly target: SimulatedServer | SentinelState,
     readonly kind: 'master' | 'replica' | 'sentinel',
   ) {
     const { now } = sentinel;
