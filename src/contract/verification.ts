@@ -7,7 +7,7 @@ import type { LogEvent } from './log.js';
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 
 export interface CheckReport {
-  /** The stable name of the check, such as `readiness`, `ping` or `drill` (see checks.ts). */
+  /** The stable name of the check, such as `readiness`, `ping` or `drill`. */
   readonly name: string;
   readonly verdict: Verdict;
   readonly milliseconds: number;

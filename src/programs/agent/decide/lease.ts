@@ -44,7 +44,7 @@ export interface LeaseState {
 /**
  * Renews the master's lease, which is its time-limited permission to accept writes. Leases exist only with
  * `detectNodeLoss`. The server runs the timer itself, so writes stop even if the agent hangs. Each renewal is
- * replicated, so the replicas' agents can tell when the master has stopped accepting writes (see node-loss.ts).
+ * replicated, so the replicas' agents can tell when the master has stopped accepting writes (see `decideNodeLoss`).
  *
  * | Condition | Action |
  * |---|---|
@@ -179,7 +179,7 @@ export interface NodeLossMemory {
  * Detects the loss of the master's node, if `detectNodeLoss` is set. This decision runs in the replicas' pods.
  *
  * A node that does not respond to new connections is down or isolated, not merely busy. Its master stops accepting
- * writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own
+ * writes when its lease expires, so there is no need to wait for down-after. The agent makes its own
  * Sentinel consider the master down at once. When a majority of the Sentinels agrees, an election starts.
  *
  * `durable` needs no lease, because an early failover loses nothing. The heartbeats of the master's agent take the place
