@@ -4,7 +4,13 @@ import {
   type StoredData,
   storedPosition,
 } from '../../../../../src/programs/agent/protocol/local-position.js';
-import { covers, type Position, stillHolds } from '../../../../../src/programs/agent/protocol/position.js';
+import {
+  covers,
+  distrustTornFile,
+  hasLongestFile,
+  type Position,
+  stillHolds,
+} from '../../../../../src/programs/agent/protocol/position.js';
 import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
 import { fileAt, RUN, recordOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { replica } from '../decide/world.js';
@@ -97,6 +103,8 @@ describe('the position in memory', () => {
   const joinedWith = { run: RUN, replicationId: 'stream-4', position: BEFORE };
   const RESTARTED = { joinedWith: { ...joinedWith, run: 'earlier' } };
   const FROM_FILE = { joinedWith: { ...joinedWith, position: fileAt(4, 50) } };
+  const EMPTY = { joinedWith: { ...joinedWith, position: NEW } };
+  const HEAD = { term: termOf(5, 1, { isWritable: false }) };
   const OWN = { term: termOf(5, 1) };
   const STANDBY = { term: termOf(5, 0, { isWritable: false, startOffset: 100 }) };
 
@@ -109,12 +117,23 @@ describe('the position in memory', () => {
     ['a restarted replica before its sync', RESTARTED, 'new', undefined, undefined],
     ['a restarted replica after its sync', RESTARTED, 'stream-5', 200, streamAt(5, 200)],
     ['a restarted replica that has resumed before the start of the term', RESTARTED, 'stream-5', 99, undefined],
+    ['a restarted replica at the start of the term', RESTARTED, 'stream-5', 100, streamAt(5, 100)],
     ['a restarted master', { ...RESTARTED, ...OWN }, 'stream-5', 200, undefined],
     ['a server without a term', { joinedWith: undefined, term: termOf(5, undefined) }, 'stream-5', 200, undefined],
     ['the master', OWN, 'stream-5', 200, streamAt(5, 200, MASTER)],
     ['a master that has had no replica', { ...FROM_FILE, ...OWN }, 'stream-5', undefined, streamAt(5, 0, MASTER)],
     ['a standby replica that has received nothing', STANDBY, 'stream-4', 50, BEFORE],
     ['a standby replica without a stream', { ...STANDBY, ...FROM_FILE }, 'new', undefined, fileAt(4, 50)],
+    ['an empty standby replica without a stream', { ...STANDBY, ...EMPTY }, 'new', undefined, NEW],
+    ['a head that has only loaded its file', { ...HEAD, ...FROM_FILE }, 'new', undefined, fileAt(4, 50)],
+    ['an empty head', { ...HEAD, ...EMPTY }, 'stream-5', undefined, streamAt(5, 0, MASTER)],
+    [
+      'a standby replica that has resumed',
+      { ...STANDBY, ...FROM_FILE },
+      'stream-4',
+      50,
+      { ...BEFORE, epoch: 5, maxEpoch: 5 },
+    ],
     ['a standby replica that has advanced', STANDBY, 'stream-4', 51, streamAt(4, 51, { epoch: 5, maxEpoch: 5 })],
     ['a standby replica with a new stream', STANDBY, 'stream-5', 50, streamAt(5, 50)],
   ])('of %s', (_, changes, replicationId, streamOffset, position) => {
@@ -122,4 +141,38 @@ describe('the position in memory', () => {
     const info = { ...replica(), replicationId, streamOffset };
     expect(memoryPosition(record, 1, { run: RUN, info })).toEqual(position);
   });
+});
+
+it.each<[string, boolean, Position, Position]>([
+  ['has a later mark', false, fileAt(5, 10), fileAt(5, 11)],
+  ['has a later mark, but may have lost writes', true, fileAt(5, 10), fileAt(5, 11, LOSSY)],
+  ['has the only mark of the term', false, fileAt(4, 99), fileAt(5, 0)],
+  ['has the only mark', false, UNMARKED, fileAt(5, 0)],
+  ['is running beyond the last mark', false, fileAt(5, 10), streamAt(5, 11)],
+  ['is running at the last mark', true, fileAt(5, 10), streamAt(5, 10)],
+  ['is running, and has no later mark', true, fileAt(5, 10), streamAt(5, 11, { ...LONGER, hasReadFile: true })],
+  ['has restarted while the master kept running', true, streamAt(5, 11), fileAt(5, 11)],
+])('a master covers a replica that %s: %s', (_, expected, master, other) => {
+  expect(covers({ ...master, ...MASTER, epoch: 5, maxEpoch: 5 }, other)).toBe(expected);
+});
+
+it('a file with a gap is covered only by a file with the same mark, because the gap may hide a later one', () => {
+  const withGap = (epoch: number) => fileAt(5, 10, { file: { epoch, offset: 10, bytes: 1, hasGap: true } });
+  expect(covers(LONGER, withGap(5))).toBe(true);
+  expect(covers(LONGER, withGap(4))).toBe(false);
+  expect(covers(fileAt(5, 11), withGap(5))).toBe(false);
+});
+
+it('a distrusted torn file keeps its position as a lower bound', () => {
+  const torn = fileAt(5, 10, { repair: 'torn' });
+  expect(distrustTornFile(torn)).toEqual({ ...torn, ...LOSSY });
+});
+
+it.each<[string, boolean, Position, Position]>([
+  ['a replica beside an equal replica', true, LONGER, { ...LONGER }],
+  ['the master', true, { ...LONGER, ...MASTER }, fileAt(5, 10)],
+  ['a replica beside an intact master', false, LONGER, fileAt(5, 10, MASTER)],
+  ["a replica with a mark that the master's file lacks", true, fileAt(5, 11), fileAt(5, 10, MASTER)],
+])('the file of %s counts as the longest: %s', (_, expected, holder, other) => {
+  expect(hasLongestFile(holder, [holder, other])).toBe(expected);
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { AgentReport, ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { memoryPosition } from '../../../../../src/programs/agent/protocol/local-position.js';
 import { NO_MEMBERSHIP } from '../../../../../src/programs/agent/protocol/membership.js';
+import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
 import {
   beginTerm,
   currentTerm,
@@ -21,10 +22,12 @@ import {
   settle,
 } from '../../../../../src/programs/agent/protocol/rules.js';
 import {
+  type Choice,
   type EpochRecord,
   NO_BALLOT,
   type Report,
   type Role,
+  type Term,
 } from '../../../../../src/programs/agent/protocol/state.js';
 import { ballotOf, fileAt, RUN, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { replica } from '../decide/world.js';
@@ -96,6 +99,7 @@ describe('the required role', () => {
     ['a replica that has seen a later ballot', OLD, RUN, SEALED],
     ['a master that has seen a later ballot', recordOf(5, 1), RUN, SEALED],
     ['a restarted master', OWN, 'run-2', SEALED],
+    ['a master without a recorded process', { ...OWN, joinedWith: undefined }, RUN, SEALED],
     ['a stopped master', { ...OWN, joinedWith: undefined }, undefined, SEALED],
     ['a server with a recovered record', { ...OWN, term: termOf(6, undefined) }, RUN, SEALED],
   ])('of %s', (_, record, run, role) => {
@@ -253,4 +257,54 @@ it.each<[string, boolean, Report[]]>([
   ['no server', false, [reportOf(0, OLD), reportOf(2, OLD)]],
 ])('if another lineage has %s, the volume is foreign: %s', (_, expected, peers) => {
   expect(isForeign(OLD, peers)).toBe(expected);
+});
+
+it.each<[string, boolean, number[], Partial<Position>, Partial<AgentReport>?]>([
+  ['all servers have promised, and their files are damaged', true, [1, 2], { repair: 'shortened' }],
+  ['no file is damaged', false, [1, 2], {}],
+  ['a removed server has promised instead of a member', false, [1, 3], { repair: 'shortened' }],
+  ['the servers of a new size are missing', false, [1, 2], { repair: 'shortened' }, { membership: GROWING }],
+])(
+  'the longest file is electable without covering a majority if %s: %s',
+  (_, expected, ordinals, damage, changes = {}) => {
+    const candidate = { ...reportOf(0, PROMISED), position: fileAt(5, 10) };
+    const position = fileAt(5, 9, { mayHaveLostWrites: true, ...damage });
+    const others = ordinals.map((ordinal) => ({ ...reportOf(ordinal, PROMISED, changes), position }));
+    expect(isElectable(candidate, [candidate, ...others])).toBe(expected);
+  },
+);
+
+describe('the term of a head', () => {
+  const ballot = ballotOf(6, { isWritable: false });
+  const promiseOf = (ordinal: number) => reportOf(ordinal, OLD, { ballot });
+
+  it.each<[string, boolean, Term, Report[], Partial<Choice>?]>([
+    ['the last master has promised', false, OLD.term, [promiseOf(0), promiseOf(2)]],
+    ['the last master has not promised', true, OLD.term, [reportOf(0, OLD), promiseOf(2)]],
+    ['the head was the last master', false, termOf(5, 1), []],
+    ['the head has no data', true, termOf(5, 1), [], { position: { epoch: 0, maxEpoch: 5 } }],
+    ['the topology was already read-only', false, termOf(5, 0, { isWritable: false }), []],
+    ['there has been no master', false, termOf(5, undefined), []],
+    ['an operator chose the head', true, OLD.term, [promiseOf(0)], { isForced: true }],
+  ])('counts as forced if %s: %s', (_, isForced, term, peers, changes = {}) => {
+    const choice = { ...CHOICE, ...changes };
+    const chosen = member({
+      record: { ...OLD, promised: ballot, term: { ...term, forcedIn: 2 } },
+      ballot,
+      choice,
+      peers,
+    });
+    expect(beginTerm(chosen, { ...sealed(), position: choice.position }, true)?.term.forcedIn).toBe(isForced ? 6 : 2);
+  });
+});
+
+it('a server that has never synced records its replication ID only if it becomes master', () => {
+  const server = sealed({ streamOffset: undefined });
+  expect(beginTerm(member({ choice: CHOICE }), server, true)?.joinedWith?.replicationId).toBe('stream-5');
+  expect(joinTerm(member({ peers: [reportOf(2, recordOf(6, 2))] }), server)?.joinedWith?.replicationId).toBe('');
+});
+
+it('a replica of a new topology settles no size before its master has', () => {
+  const record = { ...recordOf(1, 0), membership: NO_MEMBERSHIP };
+  expect(settle(member({ record, peers: [reportOf(0, record)] }))).toBeUndefined();
 });

@@ -56,7 +56,7 @@ export interface Scene {
 
 export const WAITING: Partial<ObservedState> = { server: { state: 'waiting', since: 0 } };
 
-function observedOf(scene: Scene): ObservedState {
+export function observedOf(scene: Scene): ObservedState {
   const { ordinal = 0, record, peers = [record, record], order, afterMs = 0, sentinels = [] } = scene;
   const base = observedState().observed;
   const me = ADDRESSES[ordinal] as string;

@@ -1,0 +1,147 @@
+import type { RelayAccess } from '../../../../src/contract/relay.js';
+import type {
+  RelayHost,
+  RelayLink,
+  RelayPort,
+  RelaySession,
+  ReplicationView,
+  WaitResult,
+} from '../../../../src/programs/gateway/drive/host.js';
+import { Relay } from '../../../../src/programs/gateway/drive/relay.js';
+import type { Failure } from '../../../../src/redis/outcome.js';
+
+type Result = WaitResult | Failure;
+
+/** A connection on which the test replies to each command. */
+class ScriptedLink implements RelayLink {
+  isClosed = false;
+  readonly calls: { readonly command: string; readonly done: (result: Result) => void }[] = [];
+
+  info(done: (result: Result) => void): void {
+    this.calls.push({ command: 'INFO', done });
+  }
+
+  publish(done: (failure?: Failure) => void): void {
+    this.calls.push({ command: 'PUBLISH', done: (result) => done('kind' in result ? result : undefined) });
+  }
+
+  wait(command: string, replicas: number, done: (result: Result) => void): void {
+    this.calls.push({ command: `${command} ${replicas}`, done });
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+}
+
+/** A relay whose clock, server, peers and clients the test controls. */
+export class ScriptedHost implements RelayHost {
+  readonly relay = new Relay(this);
+  readonly links: ScriptedLink[] = [];
+  readonly sessions = new Map<string, RelaySession>();
+  readonly peerRequests: ((view?: ReplicationView) => void)[] = [];
+  readonly confirmationSeconds: number[] = [];
+  /** The reported closures of at least one connection. */
+  readonly closures: string[] = [];
+  readonly report: RelayHost['report'] = {
+    confirmed: (seconds) => this.confirmationSeconds.push(seconds),
+    closed: (reason, count, cause) => count > 0 && this.closures.push(`${count} ${reason}: ${cause}`),
+  };
+  private readonly events: string[] = [];
+  readonly timers: { readonly at: number; readonly run: () => void }[] = [];
+  private time = 1_000_000;
+
+  now(): number {
+    return this.time;
+  }
+
+  after(ms: number, run: () => void): void {
+    this.timers.push({ at: this.time + ms, run });
+    this.timers.sort((one, other) => one.at - other.at);
+  }
+
+  defer(run: () => void): void {
+    this.after(0, run);
+  }
+
+  access(): RelayAccess {
+    return { peers: ['one', 'two'], required: 1, timeoutMs: 1000 };
+  }
+
+  connect(): RelayLink {
+    const link = new ScriptedLink();
+    this.links.push(link);
+    return link;
+  }
+
+  askPeer(_peer: string, done: (view?: ReplicationView) => void): void {
+    this.peerRequests.push(done);
+  }
+
+  /** Runs the timers of the next `ms` milliseconds. */
+  advance(ms = 0): this {
+    const end = this.time + ms;
+    while (this.timers[0] && this.timers[0].at <= end) {
+      this.time = this.timers[0].at;
+      this.timers.shift()?.run();
+    }
+    this.time = end;
+    return this;
+  }
+
+  /** Connects a new client. */
+  accept(name: string, port: RelayPort = 'master'): this {
+    const log = (event: string) => this.events.push(`${name} ${event}`);
+    let wasSuspended = false;
+    const session: RelaySession = {
+      suspend: (isSuspended) => {
+        if (isSuspended !== wasSuspended) log(isSuspended ? 'suspended' : 'resumed');
+        wasSuspended = isSuspended;
+      },
+      close: () => this.sessions.has(name) && log('closed') > 0,
+    };
+    const admit = () => {
+      if (this.sessions.has(name)) log('admitted');
+      return this.sessions.get(name);
+    };
+    this.sessions.set(name, session);
+    this.relay.accept({ port, admit, refuse: () => log('refused') });
+    return this.advance();
+  }
+
+  /** Passes a reply for each of these clients to the relay, in one turn of the event loop. */
+  hold(...names: string[]): this {
+    for (const name of names)
+      this.relay.hold(this.sessions.get(name) as RelaySession, () => this.events.push(`${name} released`));
+    return this.advance();
+  }
+
+  drain(): this {
+    this.relay.drain(() => this.events.push('drained'));
+    return this.advance();
+  }
+
+  /** Replies to the first `count` outstanding commands of a link. Links are numbered in the order of their creation. */
+  reply(result: Result, { link = 0, count = Infinity } = {}): this {
+    for (const { done } of this.links[link]?.calls.splice(0, count) ?? []) done(result);
+    return this.advance();
+  }
+
+  /** Replies to the oldest request to a peer. */
+  replyAsPeer(view?: ReplicationView): this {
+    this.peerRequests.shift()?.(view);
+    return this.advance();
+  }
+
+  /** Returns the outstanding commands of each link. */
+  outstanding(): string[] {
+    return this.links.map(({ isClosed, calls }) =>
+      isClosed ? 'closed' : calls.map(({ command }) => command).join(', '),
+    );
+  }
+
+  /** Returns the clients' events since the last call. */
+  takeEvents(): string {
+    return this.events.splice(0).join(', ');
+  }
+}

@@ -1,0 +1,315 @@
+import { describe, expect, it } from 'vitest';
+import { nextWait } from '../../../../src/programs/gateway/drive/confirming-peers.js';
+import type { RelaySession, WaitResult } from '../../../../src/programs/gateway/drive/host.js';
+import type { Failure } from '../../../../src/redis/outcome.js';
+import { ScriptedHost } from './relay-host.js';
+
+const replica = (host: string, offset: number, port = 6379) => ({ host, port, state: 'online', offset });
+
+/** Returns a master at `offset`. By default, one of its replicas has acknowledged the marker after that offset. */
+function master(offset = 100, acknowledged = offset + 1): WaitResult {
+  const replicas = [replica('two', 1), replica('one', acknowledged), replica('foreign', 9999, 0)];
+  return { role: 'master', replicationId: 'old', offset, linkUp: false, replicas };
+}
+
+/** Returns a new master that had this much of the old master's stream when it was promoted. */
+function newMaster(offset: number, replicationId = 'old'): WaitResult {
+  return { ...master(), replicationId: 'new', previous: { replicationId, offset } };
+}
+
+const REPLICA: WaitResult = { ...master(), role: 'replica', linkUp: true };
+const BUSY: Failure = { kind: 'busy', message: 'BUSY' };
+const SILENT: Failure = { kind: 'silent', afterMs: 1000 };
+const DISCONNECTED: Failure = { kind: 'refused', message: 'disconnected' };
+const DOWN: Failure = { kind: 'refused', message: 'down', isNotListening: true };
+const CONFIRMATION = 'INFO, PUBLISH, WAIT 1';
+const SPARE = { link: 1 };
+const ROLE_CHANGED = "2 role-changed: the server's role or replication ID has changed";
+
+/** Returns an idle relay with the clients `a` and `b`. */
+function serving(server = master()): ScriptedHost {
+  const host = new ScriptedHost().accept('a', 'read').accept('b', 'read').reply(server).reply(server);
+  expect(host.takeEvents()).toBe('a admitted, b admitted');
+  return host.advance(1000);
+}
+
+/** Returns a relay whose master has crashed before it confirmed replies for `a` at offset 100 and `b` at 200. */
+function crashed(): ScriptedHost {
+  const host = serving().hold('a').reply(master(100, 1)).hold('b').reply(master(200), SPARE).reply(DOWN);
+  expect(host.takeEvents()).toBe('a suspended, b suspended');
+  expect(host.outstanding()).toEqual(['closed', 'closed']);
+  return host;
+}
+
+const AHEAD = replica('one', 101);
+const fsynced = (replicas: number, locally = true) => ({ locally, replicas });
+
+it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefined]>([
+  ['a peer has it on disk', [AHEAD], fsynced(1), undefined],
+  ['the engine lacks WAITAOF', [AHEAD], undefined, undefined],
+  ['a peer has the write, but not the marker', [replica('one', 100)], fsynced(1), 'WAIT 1'],
+  ['the peer is in a full sync', [{ ...AHEAD, state: 'wait_bgsave' }], fsynced(1), 'WAIT 1'],
+  ['only a foreign server has it', [replica('foreign', 101)], fsynced(1), 'WAIT 2'],
+  ["only an archiver at a peer's address has it", [replica('one', 101, 0)], fsynced(1), 'WAIT 2'],
+  ['no peer has it on disk', [AHEAD], fsynced(0), 'WAITAOF 1'],
+  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'WAITAOF 1'],
+  ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
+])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
+  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100)?.join(' ')).toBe(expected);
+});
+
+it('five servers need a second peer', () => {
+  const access = { peers: ['one', 'two', 'three', 'four'], required: 2, timeoutMs: 1000 };
+  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100)).toEqual(['WAIT', 2]);
+});
+
+describe('a confirmation', () => {
+  it('serves all replies of one turn, once a peer has the marker', () => {
+    const host = serving().hold('a', 'b');
+    expect(host.outstanding()).toEqual([CONFIRMATION]);
+    expect(host.reply(master(100, 100)).takeEvents()).toBe('');
+    expect(host.advance(20).reply(master()).takeEvents()).toBe('a released, b released');
+    expect(host.confirmationSeconds.at(-1)).toBe(0.02);
+    expect(host.advance(60_000).outstanding()).toEqual(['']);
+  });
+
+  it('does not cover a later reply, whose marker is sent at once on a second link', () => {
+    const host = serving().hold('a').hold('b').hold('a');
+    expect(host.outstanding()).toEqual([CONFIRMATION, 'INFO, PUBLISH']);
+    expect(host.reply(master(200), SPARE).outstanding()).toEqual([CONFIRMATION, 'INFO, PUBLISH']);
+    expect(host.reply(master(300), SPARE).reply(master()).takeEvents()).toBe('a released');
+    expect(host.hold('b').outstanding()).toEqual(['INFO, PUBLISH', 'WAIT 1']);
+    expect(host.reply(master(300), SPARE).takeEvents()).toBe('b released, a released');
+  });
+
+  it.each<[string, (host: ScriptedHost) => unknown]>([
+    ['INFO has failed', (host) => host.reply(BUSY, { link: 1, count: 1 }).reply(master(), SPARE)],
+    ['PUBLISH has failed', (host) => host.reply(master(), { link: 1, count: 1 }).reply(BUSY, SPARE)],
+    ['link has closed', (host) => host.reply(master(), SPARE).links[1]?.close()],
+  ])('replaces a marker whose %s', (_, fail) => {
+    const host = serving().hold('a').hold('b');
+    fail(host);
+    expect(host.reply(master()).takeEvents()).toBe('a released');
+    expect(host.outstanding()[0]).toBe(CONFIRMATION);
+  });
+
+  it.each([BUSY, SILENT])('is repeated if the server is $kind, while new clients may connect', (failure) => {
+    const host = serving().hold('a').accept('c').reply(failure, { count: 1 }).reply(master());
+    expect(host.takeEvents()).toBe('c admitted');
+    expect(host.outstanding()).toEqual(['']);
+    expect(host.advance(10).reply(master()).takeEvents()).toBe('a released');
+  });
+
+  it("shares one batch and one timer, so a new client does not delay a reply's marker", () => {
+    const host = serving().hold('a').hold('b').hold('a').accept('c');
+    expect(host.reply(master(), SPARE).outstanding()).toEqual([CONFIRMATION, 'INFO, PUBLISH']);
+    expect(host.timers).toHaveLength(1);
+  });
+
+  it('is not repeated after an error', () => {
+    expect(serving().hold('a').reply({ kind: 'denied', message: 'NOPERM' }).takeEvents()).toBe('a closed, b closed');
+  });
+
+  it('continues with the later marker if the earlier one fails', () => {
+    const host = serving().hold('a').hold('b').reply(master(), SPARE).reply(BUSY);
+    expect(host.advance(10).outstanding()).toEqual(['', 'WAIT 1']);
+  });
+
+  it('is repeated on a new link if the master closes the first, while new clients are refused', () => {
+    const host = serving().hold('a').accept('c');
+    host.links[0]?.close();
+    expect(host.reply(DISCONNECTED).advance(10).reply(master(), SPARE).takeEvents()).toBe('c refused, a released');
+    expect(host.closures).toEqual(['1 server-unavailable: disconnected']);
+  });
+
+  it.each([
+    [100, 10],
+    [2000, 4],
+  ])('with waits of %i ms times out after %i waits without progress', (waitMs, waits) => {
+    const host = serving().hold('a').reply(master(100, 50));
+    host.advance(200).reply(master(100, 50)).reply(master(100, 60));
+    for (let wait = 1; wait < waits; wait++) host.advance(waitMs).reply(master(100, 60));
+    expect(host.takeEvents()).toBe('');
+    expect(host.advance(waitMs).reply(master(100, 60)).takeEvents()).toBe('a closed, b closed');
+    expect(host.closures).toEqual(['2 unconfirmed: too few servers had the writes on disk within 1000 ms']);
+    expect(host.hold('a').advance(100).outstanding()).toEqual(['closed']);
+  });
+
+  it('waits 30 s for a stalled server, with one request at a time to each peer', () => {
+    const host = serving().hold('a').advance(250);
+    expect(host.peerRequests).toHaveLength(2);
+    host.replyAsPeer(master()).replyAsPeer(REPLICA);
+    expect(host.advance(29_749).takeEvents()).toBe('');
+    expect(host.peerRequests).toHaveLength(2);
+    expect(host.advance(1).closures).toEqual([expect.stringMatching(/^2 unconfirmed: .* for 30000 ms/)]);
+  });
+
+  it('sends no request to the peers unless a master has stalled', () => {
+    expect(serving().hold('a').reply(master()).advance(200).hold('a').advance(200).peerRequests).toEqual([]);
+    expect(serving(REPLICA).hold('a').advance(1000).peerRequests).toEqual([]);
+  });
+});
+
+describe('the end of a term', () => {
+  it.each([REPLICA, newMaster(999)])(
+    'closes the sessions if the server is $role of $replicationId before the marker',
+    (view) => {
+      const host = serving().hold('a').reply(view, { count: 1 });
+      expect(host.takeEvents()).toBe('a closed, b closed');
+      expect(host.closures).toEqual([ROLE_CHANGED]);
+    },
+  );
+
+  it("does not accept the next term's replicas as a confirmation", () => {
+    const host = serving().hold('a', 'b').reply(master(), { count: 2 }).reply(newMaster(100));
+    expect(host.advance(999).takeEvents()).toBe('a suspended, b suspended');
+    expect(host.advance(1).closures).toEqual([ROLE_CHANGED]);
+  });
+
+  it.each([
+    ['both markers', newMaster(201), 'a released, b released, '],
+    ['only the first marker', newMaster(200), 'a released, '],
+    ['another stream', newMaster(999, 'other'), ''],
+    ['no earlier stream', { ...newMaster(0), previous: undefined }, ''],
+  ])('releases the inherited replies if the new master has %s', (_, view, released) => {
+    const host = crashed().advance(25).replyAsPeer(undefined).replyAsPeer(view);
+    expect(host.takeEvents()).toBe(`${released}a closed, b closed`);
+    expect(host.advance(2000).takeEvents()).toBe('');
+    expect(host.peerRequests).toEqual([]);
+  });
+
+  it('releases them if the same server is elected again, once a peer confirms its data', () => {
+    const host = crashed().advance(25).reply(DOWN, { link: 2 }).advance(25).reply(newMaster(201), { link: 3 });
+    expect(host.takeEvents()).toBe('');
+    expect(host.reply(newMaster(201), { link: 3 }).takeEvents()).toBe('a released, b released, a closed, b closed');
+  });
+
+  it('releases none on the evidence of a replica', () => {
+    const view = { ...newMaster(999), role: 'replica', linkUp: true } as const;
+    expect(crashed().advance(25).reply(view, { link: 2 }).replyAsPeer(view).takeEvents()).toBe('');
+  });
+
+  it('is detected through the peers if the master hangs, and late replies do not affect the next term', () => {
+    const host = serving().hold('a').advance(250).replyAsPeer(newMaster(999));
+    expect(host.closures).toEqual(['2 role-changed: one has become the master']);
+    host.accept('c', 'read').reply(REPLICA, SPARE).replyAsPeer(newMaster(999)).reply(REPLICA);
+    expect(host.takeEvents()).toBe('a closed, b closed, c admitted');
+  });
+
+  it('cancels a pending retry', () => {
+    const host = serving().hold('a').hold('b').reply(BUSY).reply(REPLICA, SPARE);
+    expect(host.advance(10).outstanding()).toEqual(['closed', 'closed', 'INFO']);
+  });
+
+  it('closes a session only once if the new master replies just before the deadline', () => {
+    expect(crashed().advance(990).replyAsPeer(newMaster(0)).advance(100).takeEvents()).toBe('a closed, b closed');
+  });
+
+  it("ignores a peer's reply to a request from an earlier term", () => {
+    const next = newMaster(0);
+    const host = serving().hold('a').advance(250).reply(next).accept('c').reply(next, SPARE).reply(next, SPARE);
+    host.hold('c').reply(next, { link: 1, count: 2 }).reply(DOWN, SPARE);
+    expect(host.replyAsPeer(next).takeEvents()).toBe('a closed, b closed, c admitted, c suspended');
+  });
+
+  it('keeps the first offset of a reply whose marker was repeated', () => {
+    const host = serving().hold('a').reply(master(100, 1)).reply(BUSY).advance(10).reply(master(200, 1));
+    expect(host.advance(250).replyAsPeer(newMaster(101)).takeEvents()).toBe(
+      'b closed, a suspended, a released, a closed',
+    );
+  });
+});
+
+describe('on a replica', () => {
+  it('only the read port admits clients, and each reply needs a later INFO', () => {
+    const host = serving(REPLICA).accept('c').hold('a');
+    expect(host.outstanding()).toEqual(['INFO']);
+    expect(host.reply(REPLICA).takeEvents()).toBe('c refused');
+    expect(host.reply(REPLICA).takeEvents()).toBe('a released');
+    expect(host.closures).toEqual([expect.stringMatching(/^1 not-master: .* is a replica/)]);
+  });
+
+  it.each<[string, (host: ScriptedHost) => unknown]>([
+    ['not connected to a master', (host) => host.hold('a').reply({ ...REPLICA, linkUp: false })],
+    ['disconnected', (host) => host.hold('a').reply(DISCONNECTED)],
+    [
+      'closed the connection',
+      (host) => {
+        host.links[0]?.close();
+        host.hold('a');
+      },
+    ],
+  ])('the sessions close with the cause "%s"', (cause, fail) => {
+    const host = serving(REPLICA);
+    fail(host);
+    expect(host.closures).toEqual([expect.stringMatching(`^2 server-unavailable: .*${cause}`)]);
+  });
+});
+
+describe('a drain', () => {
+  it('suspends old and new sessions until one second after a confirmation without replies', () => {
+    const host = serving().drain().hold('a').accept('c').reply(master()).reply(master(), SPARE);
+    expect(host.takeEvents()).toBe('a suspended, b suspended, a released');
+    expect(host.reply(master(), SPARE).takeEvents()).toBe('c admitted, c suspended, drained');
+    expect(host.advance(999).takeEvents()).toBe('');
+    expect(host.advance(1).takeEvents()).toBe('a resumed, b resumed, c resumed');
+    expect(host.advance(5000).takeEvents()).toBe('');
+  });
+
+  it('waits for the replies that a session reads only after a release', () => {
+    const host = serving().drain().hold('a').reply(master()).reply(master(), SPARE);
+    expect(host.takeEvents()).toBe('a suspended, b suspended, a released');
+    expect(host.reply(master(), SPARE).takeEvents()).toBe('drained');
+  });
+
+  it('keeps its last second if it was slow, even if clients and replies arrive in that second', () => {
+    const host = serving().drain().advance(1500).reply(master());
+    expect(host.takeEvents()).toBe('a suspended, b suspended, drained');
+    host.advance(600).accept('c').reply(master()).hold('a').reply(master());
+    expect(host.takeEvents()).toBe('c admitted, c suspended, a released');
+    expect(host.outstanding()).toEqual(['']);
+    expect(host.advance(400).takeEvents()).toBe('a resumed, b resumed, c resumed');
+  });
+
+  it('resumes the sessions after two seconds if the server stalls', () => {
+    const host = serving().drain().hold('a');
+    expect(host.advance(1999).takeEvents()).toBe('a suspended, b suspended');
+    expect(host.advance(1).reply(master()).reply(master(), SPARE).takeEvents()).toBe(
+      'a resumed, b resumed, a released, drained',
+    );
+  });
+
+  it('resumes the sessions at once on a replica', () => {
+    expect(serving(REPLICA).drain().reply(REPLICA).takeEvents()).toBe(
+      'a suspended, b suspended, a resumed, b resumed, drained',
+    );
+  });
+});
+
+it.each([
+  [BUSY, ''],
+  [DISCONNECTED, 'a refused'],
+])('admits no client before it has read the role: %j', (failure, events) => {
+  expect(new ScriptedHost().accept('a').reply(failure).takeEvents()).toBe(events);
+});
+
+it('refuses clients until the agent has written the settings', () => {
+  const host = new ScriptedHost();
+  host.access = () => {
+    throw new Error('no settings');
+  };
+  expect(host.accept('a').closures).toEqual(['1 server-unavailable: no settings']);
+});
+
+it('closes the remaining sessions when the gateway stops, and counts only those', () => {
+  const host = serving().accept('gone').accept('c').drain();
+  host.relay.ended(host.sessions.get('b') as RelaySession);
+  host.sessions.delete('gone');
+  host.reply(master()).reply(master()).sessions.delete('c');
+  host.relay.close();
+  expect(host.closures).toEqual(['1 server-unavailable: the gateway is stopping']);
+
+  const waiting = crashed();
+  waiting.relay.close();
+  expect(waiting.takeEvents()).toBe('a closed, b closed');
+});
