@@ -1,10 +1,15 @@
-// The mode selects the suite. Without one, Vitest runs everything that needs no cluster.
+// The mode selects the suite. Without one, Vitest runs the quick tier; see test/support/tiers.ts.
+//   --mode slow      the slow tier
+//   --mode long      the long tier, or a share of it with --shard
 //   --mode cluster   the end-to-end tests on a real cluster (npm run test:cluster)
 //   --mode faults    the fault catalogue on a real cluster (npm run test:faults)
+import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { isLong, longTag, slowTag } from './test/support/long.js';
+import { isLong } from './test/support/long.js';
+import { type Tier, tiersIn } from './test/support/tiers.js';
 import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
@@ -31,6 +36,8 @@ const SLOWEST = [
   'integration/mover/faults',
   'integration/backup/failures',
   'integration/agent/orders',
+  'integration/bridge/switch',
+  'integration/topology/durable',
   'integration/topology/crash',
   'integration/topology/password-change',
   'integration/topology/tls-renewal',
@@ -54,11 +61,23 @@ const SLOWEST = [
   'e2e/cluster/engines',
 ];
 
+/** The long test files that are in no share, because each can take longer than a whole share should. */
+const UNSHARED = /damage-matrix|simulation\/(backups|sides)\/model|languages\/go|package\/installed/;
+
 class SlowestFirst extends BaseSequencer {
+  /** Assigns the files to the shares in turn, so that each share covers many features. */
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index = 1, count = 1 } = this.ctx.config.shard ?? {};
+    return files
+      .filter(({ moduleId }) => this.ctx.vite.config.mode !== 'long' || !UNSHARED.test(moduleId))
+      .sort((one, other) => one.moduleId.localeCompare(other.moduleId, 'en'))
+      .filter((_, position) => position % count === index - 1);
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId, project }: TestSpecification) => {
       // Isolated tests mostly wait, so they can run while the other workers load their code.
-      if (project.name === 'isolated') return -1;
+      if (project.name.endsWith('isolated')) return -1;
       const index = SLOWEST.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`));
       return index < 0 ? SLOWEST.length : index;
     };
@@ -71,14 +90,27 @@ function project(name: string, groupOrder: number, options: ProjectOptions): Tes
   return { plugins: [viteAssets()], test: { name, sequence: { groupOrder }, ...options } };
 }
 
-function localSuite(): TestUserConfig {
+/** Returns the test files that have no test in `tier`. */
+function filesOutside(tier: Tier): string[] {
+  const root = import.meta.dirname;
+  return ['test', 'bench']
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+    .filter((file) => file.endsWith('.test.ts') && !tiersIn(readFileSync(join(root, file), 'utf8')).includes(tier));
+}
+
+function localSuite(tier: Tier | 'all'): TestUserConfig {
+  const hasLongTests = tier === 'long' || tier === 'all';
+  const exclude = tier === 'all' ? [] : filesOutside(tier);
+  const prefix = tier === 'slow' || tier === 'long' ? `${tier}-` : '';
   const common: ProjectOptions = {
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    tags: [longTag(isLong), slowTag],
+    exclude,
+    tags: [{ name: 'slow' }, { name: 'long' }],
+    runner: tier === 'all' ? undefined : 'test/support/tier-runner.ts',
     setupFiles: ['test/support/run-cleanup.ts'],
     // Extra CA certificates triple Node's start-up time, and only long tests contact a registry.
-    env: isLong ? {} : { NODE_EXTRA_CA_CERTS: '' },
+    env: { TEST_TIER: tier, ...(!hasLongTests && { NODE_EXTRA_CA_CERTS: '' }) },
     // Loading the library and cdk8s takes a second, so test files share workers. No test may leave global state changed.
     isolate: false,
   };
@@ -87,14 +119,18 @@ function localSuite(): TestUserConfig {
   return {
     globalSetup: 'test/support/global-setup.ts',
     projects: [
-      project('integration', 1, { ...waiting, include: ['test/integration/**/*.test.ts'], exclude: [ISOLATED] }),
-      project('isolated', 1, { ...waiting, include: [ISOLATED], isolate: true }),
-      project('unit', 2, {
+      project(`${prefix}integration`, 1, {
+        ...waiting,
+        include: ['test/integration/**/*.test.ts'],
+        exclude: [...exclude, ISOLATED],
+      }),
+      project(`${prefix}isolated`, 1, { ...waiting, include: [ISOLATED], isolate: true }),
+      project(`${prefix}unit`, 2, {
         ...common,
         include: ['test/{unit,simulation,repository,support}/**/*.test.ts', 'bench/**/*.test.ts'],
         maxWorkers: availableParallelism() + 1,
-        testTimeout: isLong ? 900_000 : 180_000,
-        hookTimeout: isLong ? 900_000 : 180_000,
+        testTimeout: hasLongTests ? 900_000 : 180_000,
+        hookTimeout: hasLongTests ? 900_000 : 180_000,
       }),
     ],
   };
@@ -103,7 +139,10 @@ function localSuite(): TestUserConfig {
 const CLUSTER_TIMEOUTS = { testTimeout: 25 * 60_000, hookTimeout: 10 * 60_000 };
 
 function clusterSuite(): TestUserConfig {
-  const common = { ...CLUSTER_TIMEOUTS, tags: [longTag(process.env.CLUSTER_LONG === 'yes')] };
+  const common = {
+    ...CLUSTER_TIMEOUTS,
+    tags: [{ name: 'long', ...(process.env.CLUSTER_LONG !== 'yes' && { skip: true }) }],
+  };
   return {
     globalSetup: 'test/e2e/cluster/support/global-setup.ts',
     projects: [
@@ -126,9 +165,14 @@ function faultSuite(): TestUserConfig {
   };
 }
 
-const SUITES: Record<string, () => TestUserConfig> = { cluster: clusterSuite, faults: faultSuite };
+function suiteOf(mode: string): TestUserConfig {
+  if (mode === 'cluster') return clusterSuite();
+  if (mode === 'faults') return faultSuite();
+  if (mode === 'slow' || mode === 'long') return localSuite(mode);
+  return localSuite(isLong ? 'all' : 'quick');
+}
 
 export default defineConfig(({ mode }) => ({
   plugins: [viteAssets()],
-  test: { sequence: { sequencer: SlowestFirst }, ...(SUITES[mode] ?? localSuite)() },
+  test: { sequence: { sequencer: SlowestFirst }, ...suiteOf(mode) },
 }));

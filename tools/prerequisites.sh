@@ -1,10 +1,10 @@
 #!/bin/sh
-# Usage: tools/prerequisites.sh [tests]
+# Usage: tools/prerequisites.sh [tests|all]
 #
 # Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
 # the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
 # spin, openssl, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages. If one of
-# these is unavailable, its tests are listed as skipped.
+# these is unavailable, its tests are listed as skipped. `all` installs them too, and is meant for a disposable machine.
 #
 # Missing programs are installed with apt-get (as root, or with passwordless sudo) or with brew. If nothing is missing,
 # the script changes nothing. The distribution's packages would start a server on port 6379, so the script prevents
@@ -12,8 +12,9 @@
 set -eu
 
 main() {
+  scope=${1:-}
   need redis-server redis-server redis || give_up
-  [ "${1:-}" = tests ] || return 0
+  [ -n "$scope" ] || return 0
   need busybox busybox busybox || say "busybox is missing: its tests fail; install the package busybox"
   want valkey-server valkey-server valkey
   want shellcheck shellcheck shellcheck
@@ -46,10 +47,10 @@ need() {
 }
 
 # want PROGRAM APT_PACKAGE BREW_PACKAGE: checks for an optional program. To save time, it installs a missing program
-# only if CI=true.
+# only with `all`.
 want() {
   have "$1" && return
-  if [ "${CI:-}" = true ] && need "$@"; then return; fi
+  if [ "$scope" = all ] && need "$@"; then return; fi
   say "$1 is missing: its tests are skipped"
 }
 
@@ -59,7 +60,7 @@ want_package() {
   name=$1 package=$2
   shift 2
   "$@" >/dev/null 2>&1 && return
-  if [ "${CI:-}" = true ] && have apt-get; then apt_install "$package"; fi
+  if [ "$scope" = all ] && have apt-get; then apt_install "$package"; fi
   "$@" >/dev/null 2>&1 || say "$name is missing: its tests are skipped"
 }
 
@@ -92,8 +93,6 @@ apt_install() {
 # Debian 12 has valkey only in its backports.
 add_backports() {
   grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release || return 0
-  # Add a package source only on a disposable CI machine, never on a developer's machine.
-  [ "${CI:-}" = true ] || return 0
   mirror=$(debian_mirror)
   [ -n "$mirror" ] || return 0
   sources=/etc/apt/sources.list.d/redis-sentinel-backports.sources

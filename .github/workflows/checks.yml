@@ -15,7 +15,7 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -28,8 +28,8 @@ jobs:
       - run: npm run lint
       - run: npm run typecheck
       - run: npm run site
-      # This also installs redis-server and the other programs that the tests need.
-      - run: npm test
-        env:
-          # Nightly runs and releases include the long tests.
-          LONG: ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'yes' || 'no' }}
+      - run: sh tools/prerequisites.sh all
+      - if: github.event_name != 'schedule' && github.ref_type != 'tag'
+        run: npm test && npm test -- --mode slow
+      - if: github.event_name == 'schedule' || github.ref_type == 'tag'
+        run: npm run test:long

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { drawSetting } from '../../src/simulator/model/setting.js';
 import { runSeed } from '../../src/simulator/random/run.js';

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { readdirSync, renameSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,27 +68,31 @@ test.skipIf(!hasRclone)(
   },
 );
 
-test.skipIf(!hasRclone)('flushes are listed, and a restore stops exactly before one (rclone)', async () => {
-  const { store } = await realStore();
-  const [master, replica] = (await servers(1)) as [PlainServer, PlainServer];
-  const { archive } = await startArchive(
-    replicated(() => master, replica),
-    store,
-  );
-  // All of this happens within a second, so a restore by time could not separate the writes from the flush.
-  await master.ask('SET', 'before', '1');
-  await master.ask('FLUSHALL');
-  await master.ask('SET', 'between', '1');
-  await pastSecond();
-  await master.lua("r('SET', 'in the script', '1') r('FLUSHDB')");
-  await master.ask('SET', 'after', '1');
-  await pastSecond();
-  await backUp(replica, store);
-  await archive.stop();
-  const flushes = (await readCatalog(store, 'shop')).incarnations[0]?.flushes ?? [];
-  expect(flushes.map(({ command }) => command)).toEqual(['FLUSHALL', 'FLUSHDB']);
-  const keysBefore = async (index: number) =>
-    (await restored(store, { beforeFlush: flushes[index]?.time })).ask('KEYS', '*');
-  expect([await keysBefore(0), await keysBefore(1)]).toEqual([['before'], ['between']]);
-  await expect(restored(store, { beforeFlush: '2020-01-01T00:00:00Z' })).rejects.toThrow(flushes[0]?.time);
-});
+test.skipIf(!hasRclone)(
+  'flushes are listed, and a restore stops exactly before one (rclone)',
+  { tags: 'long' },
+  async () => {
+    const { store } = await realStore();
+    const [master, replica] = (await servers(1)) as [PlainServer, PlainServer];
+    const { archive } = await startArchive(
+      replicated(() => master, replica),
+      store,
+    );
+    // All of this happens within a second, so a restore by time could not separate the writes from the flush.
+    await master.ask('SET', 'before', '1');
+    await master.ask('FLUSHALL');
+    await master.ask('SET', 'between', '1');
+    await pastSecond();
+    await master.lua("r('SET', 'in the script', '1') r('FLUSHDB')");
+    await master.ask('SET', 'after', '1');
+    await pastSecond();
+    await backUp(replica, store);
+    await archive.stop();
+    const flushes = (await readCatalog(store, 'shop')).incarnations[0]?.flushes ?? [];
+    expect(flushes.map(({ command }) => command)).toEqual(['FLUSHALL', 'FLUSHDB']);
+    const keysBefore = async (index: number) =>
+      (await restored(store, { beforeFlush: flushes[index]?.time })).ask('KEYS', '*');
+    expect([await keysBefore(0), await keysBefore(1)]).toEqual([['before'], ['between']]);
+    await expect(restored(store, { beforeFlush: '2020-01-01T00:00:00Z' })).rejects.toThrow(flushes[0]?.time);
+  },
+);

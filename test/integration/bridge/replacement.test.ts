@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { buffer } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';

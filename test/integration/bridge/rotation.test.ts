@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { type Site, SOON, startSites } from './sites.js';
@@ -31,10 +31,7 @@ it('a site that returns after a promotion and a password rotation accepts no wri
   expect(await west.onMaster('SET', 'only in the west', 'value')).toBe('OK');
 });
 
-it('a running site is fenced by a promoted site that refuses its password', {
-  tags: 'long',
-  timeout: 300_000,
-}, async () => {
+it('a running site is fenced by a promoted site that refuses its password', { timeout: 300_000 }, async () => {
   const [east, west] = await startSites();
   await mismatchPasswords(east, west);
   await west.until('disconnected');

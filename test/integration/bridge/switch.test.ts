@@ -1,4 +1,3 @@
-// @module-tag slow
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';

@@ -46,9 +46,9 @@ function untilCalm(master: PlainServer) {
 }
 
 describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the relay with %s', (_, program) => {
-  const tags = program === PROGRAMS[0] ? [] : ['long'];
+  const tier = program === PROGRAMS[0] ? {} : { tags: 'long' };
 
-  it('never lets Sentinel take the master for a relayed replica', { tags }, async () => {
+  it('never lets Sentinel take the master for a relayed replica', tier, async () => {
     const podIp = freshAddress();
     const bind = serverBindOf({ bind: '* -::*', local: host, podIps: [podIp] });
     const master = await server(program, { config: ['--bind', ...bind.split(' ')] });
@@ -66,7 +66,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     for (const stranger of strangers) await until(async () => expect(await stranger.ask('GET', 'key')).toBe('copied'));
   });
 
-  it('serves a replica without a loop of confirmations', { tags }, async () => {
+  it('serves a replica without a loop of confirmations', tier, async () => {
     const { master, connection, ports } = await relayedMaster(program);
     const stranger = await server(program, { config: ['--replicaof', host, `${ports.master}`] });
     await until(async () => expect(await stranger.ask('GET', 'linked')).toBe(PEER_A));
@@ -75,7 +75,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     await untilCalm(master);
   });
 
-  it('serves MONITOR without a loop of confirmations, and still holds its replies', { tags }, async () => {
+  it('serves MONITOR without a loop of confirmations, and still holds its replies', tier, async () => {
     const { master, replica, connection, ports } = await relayedMaster(program);
     let received = '';
     const monitor = connect({ host, port: ports.master }).on('error', () => {});

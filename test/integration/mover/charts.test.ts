@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
@@ -59,9 +59,7 @@ test("migrates from Bitnami's layout and back, disconnecting only misrouted clie
   migrateAndRollBack('bitnami'),
 );
 
-test("migrates from redis-ha's layout and back", { tags: 'long', timeout: TIMEOUT_MS }, () =>
-  migrateAndRollBack('redis-ha'),
-);
+test("migrates from redis-ha's layout and back", { timeout: TIMEOUT_MS }, () => migrateAndRollBack('redis-ha'));
 
 test("clients of the source's Sentinels are disconnected even while the source has no master", async () => {
   const chart = await startChart('bitnami');

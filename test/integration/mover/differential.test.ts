@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
@@ -59,14 +59,8 @@ async function migrateUnderLag(from: Program, to: Program, rounds: number): Prom
   await expectEqual(podOf(rehearsal, 'cache-1'), source);
 }
 
-test(
-  'after a cutover and a rollback with a lagging mover, the copy equals a real replica',
-  { timeout: TIMEOUT_MS },
-  () => migrateUnderLag(newest('redis'), newest('valkey'), 1),
-);
-
 test.for(ENGINES.flatMap((from) => ENGINES.map((to) => ({ from, to }))))(
   'the copy equals a real replica after several lags, from $from.name to $to.name',
-  { tags: 'long', timeout: TIMEOUT_MS },
+  { timeout: TIMEOUT_MS },
   ({ from, to }) => migrateUnderLag(from, to, 3),
 );

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { discardSide } from '../../../src/cli/cutover/discard.js';

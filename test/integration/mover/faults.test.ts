@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { MigrationSide } from '../../../src/contract/mover.js';
@@ -90,7 +90,6 @@ test(
 );
 
 test('the cutover is undone if the source or the head is killed during the pause', {
-  tags: 'long',
   timeout: TIMEOUT_MS,
 }, async () => {
   const { source, rehearsal, link, mover, application, expectWriter, cutOver } = await scene();
@@ -114,7 +113,6 @@ test('the cutover is undone if the source or the head is killed during the pause
 });
 
 test('nothing is lost when the mover is killed at any moment, in either direction', {
-  tags: 'long',
   timeout: TIMEOUT_MS,
 }, async () => {
   const { mover, application, expectWriter, source, target } = await scene();

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { differences } from '../../support/compare-servers.js';
@@ -103,7 +103,7 @@ test(
   TIMEOUT_MS,
 );
 
-test('a service that reports only some writes is not copied', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+test('a service that reports only some writes is not copied', { timeout: TIMEOUT_MS }, async () => {
   const [source, rehearsal] = await Promise.all([server(PROGRAMS[0], [...NOTIFYING, 'Eg$lshz']), receivingTopology()]);
   const migration = await new RunningMover(rehearsal, source).until('waiting');
   await expect(migration.check()).rejects.toThrow('not in sync');

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';

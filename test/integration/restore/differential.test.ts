@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { findBackup } from '../../../src/programs/backup/find.js';
@@ -10,7 +10,7 @@ import { hasRclone } from '../backup/real-store.js';
 import { OWNER } from '../backup/source.js';
 import { realStore } from '../backup/store.js';
 import { type PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';
-import { DEFAULT_PROGRAM, installed, restored, startServer } from './support.js';
+import { installed, restored, startServer } from './support.js';
 
 /** The longest of the workload's short TTLs. */
 const LONGEST_TTL_MS = 5000;
@@ -65,9 +65,7 @@ async function expectSameAsReplica(
 }
 
 describe.skipIf(!hasRclone)('a point-in-time restore of a random workload equals a real replica', () => {
-  const long = { tags: 'long', timeout: 300_000 };
-
-  it('on the same engine', () => expectSameAsReplica(DEFAULT_PROGRAM, [DEFAULT_PROGRAM], 2000, { seed: 1 }));
+  const long = { timeout: 300_000 };
 
   it.for(PROGRAMS)('from $name on every engine', long, (from) =>
     expectSameAsReplica(from, PROGRAMS, 15_000, { seed: 2 }),

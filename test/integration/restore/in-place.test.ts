@@ -57,7 +57,7 @@ describe('an in-place restore', () => {
     ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
   ])(
     'keeps the old data until the whole dump has arrived, and resumes after a power cut (%s)',
-    { tags: 'slow' },
+    { tags: 'long' },
     async (_, props) => {
       const [{ rehearsal }, backup] = await Promise.all([withOldData(props), backupWithKeys(2)]);
       async function* brokenDownload() {
@@ -80,7 +80,7 @@ describe('an in-place restore', () => {
     },
   );
 
-  it('does not end when a pod returns that has missed its beginning', { tags: 'slow' }, async () => {
+  it('does not end when a pod returns that has missed its beginning', { tags: 'long' }, async () => {
     const [{ rehearsal, master }, backup] = await Promise.all([withOldData(), backupWithKeys(2)]);
     const options = await inPlaceOptions(rehearsal, backup);
     await rehearsal.crashPod('cache-2');
@@ -92,7 +92,7 @@ describe('an in-place restore', () => {
     expect(await runRestoreJob(options)).toMatchObject({ outcome: 'restored', keys: 2 });
   });
 
-  it('is abandoned if only a lost master had recorded it', { tags: 'slow' }, async () => {
+  it('is abandoned if only a lost master had recorded it', { tags: 'long' }, async () => {
     const { rehearsal, master } = await withOldData({ profile: Profile.STRICT });
     const { id } = await incarnationOf(rehearsal, master);
     const others = rehearsal.servers.filter((pod) => pod !== master);
@@ -108,7 +108,7 @@ describe('an in-place restore', () => {
       await expect.poll(() => incarnationOf(rehearsal, pod), SOON).toMatchObject({ id, phase: 'active' });
   });
 
-  it('repairs a topology that has lost too much data to elect a master', { tags: 'slow' }, async () => {
+  it('repairs a topology that has lost too much data to elect a master', { tags: 'long' }, async () => {
     const [{ rehearsal }, backup] = await Promise.all([withOldData({ profile: Profile.STRICT }), backupWithKeys(2)]);
     const options = await inPlaceOptions(rehearsal, backup);
     await crashAll(rehearsal);
@@ -121,7 +121,7 @@ describe('an in-place restore', () => {
     expect(await keyCounts(rehearsal)).toEqual([2, 2, 2]);
   });
 
-  it('keeps the files of a lost master, which may have writes that the dump lacks', { tags: 'slow' }, async () => {
+  it('keeps the files of a lost master, which may have writes that the dump lacks', { tags: 'long' }, async () => {
     const [{ rehearsal, master }, backup] = await Promise.all([
       withOldData({ profile: Profile.STRICT }),
       backupWithKeys(2),
@@ -135,7 +135,7 @@ describe('an in-place restore', () => {
     expect(await keysInKeptFiles(rehearsal, master)).toBe(OLD_KEYS);
   });
 
-  it('is not undone by a server that has missed it, if no other file has a mark', { tags: 'slow' }, async () => {
+  it('is not undone by a server that has missed it, if no other file has a mark', { tags: 'long' }, async () => {
     const [{ rehearsal, master: absent }, backup] = await Promise.all([withOldData(), backupWithKeys(2)]);
     const options = await inPlaceOptions(rehearsal, backup);
     await rehearsal.crashPod(absent);
@@ -153,7 +153,7 @@ describe('an in-place restore', () => {
     expect(await keyCounts(rehearsal)).toEqual([2, 2, 2]);
   });
 
-  it('ignores an agent that returns with the data set from before an earlier restore', { tags: 'slow' }, async () => {
+  it('ignores an agent that returns with the data set from before an earlier restore', { tags: 'long' }, async () => {
     const [{ rehearsal }, first, second] = await Promise.all([withOldData(), backupWithKeys(2), backupWithKeys(3)]);
     const outdated = JSON.stringify(await incarnationOf(rehearsal, 'cache-2'));
     await rehearsal.crashPod('cache-2');
@@ -169,7 +169,7 @@ describe('an in-place restore', () => {
     expect(result).toMatchObject({ outcome: 'restored', keys: 3 });
   });
 
-  it('never ends with an empty topology, even if the number of keys was misjudged', { tags: 'slow' }, async () => {
+  it('never ends with an empty topology, even if the number of keys was misjudged', { tags: 'long' }, async () => {
     const [{ rehearsal }, backup, empty] = await Promise.all([withOldData(), backupWithKeys(1), backupWithKeys(0)]);
     await expect(runRestoreJob(await inPlaceOptions(rehearsal, empty))).rejects.toThrow('is empty');
     expect(await incarnationOf(rehearsal)).toMatchObject({ phase: 'active' });

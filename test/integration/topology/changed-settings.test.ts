@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -60,7 +60,7 @@ it('restores and reports the settings that a client has changed, except in a pod
   expect(await setting(keeping, 'appendfsync')).toMatch(/always$/);
 }, 120_000);
 
-it('restores the password of a Sentinel that can no longer log in to the master', { tags: 'long' }, async () => {
+it('restores the password of a Sentinel that can no longer log in to the master', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const [pod = ''] = rehearsal.sentinels;
   await rehearsal.view.sentinel(pod, 'SENTINEL', 'SET', 'mymaster', 'auth-pass', 'mistyped');
@@ -69,10 +69,7 @@ it('restores the password of a Sentinel that can no longer log in to the master'
   expect(timesLogged(rehearsal, pod, 'mistyped')).toBe(0);
 });
 
-it('restores the master and its epoch after SENTINEL REMOVE on all Sentinels', {
-  tags: 'long',
-  timeout: 180_000,
-}, async () => {
+it('restores the master and its epoch after SENTINEL REMOVE on all Sentinels', { timeout: 180_000 }, async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT });
   // A Sentinel without state would name the first server.
   await rehearsal.replacePod(first);

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';

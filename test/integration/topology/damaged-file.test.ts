@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
@@ -59,7 +59,7 @@ it('resyncs a replica or former master whose AOF is damaged, and keeps the damag
   for (const pod of rehearsal.servers) expect(rehearsal.container(pod, 'redis').restarts).toBeLessThanOrEqual(1);
 }, 120_000);
 
-it('resyncs a replica that crashes while loading its AOF', { tags: 'long' }, async () => {
+it('resyncs a replica that crashes while loading its AOF', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
@@ -71,9 +71,7 @@ it('resyncs a replica that crashes while loading its AOF', { tags: 'long' }, asy
   expect(await kept(rehearsal, replica)).toBe(ALL);
 });
 
-it('treats a last master with a damaged AOF as having lost its data after a full outage', {
-  tags: 'long',
-}, async () => {
+it('treats a last master with a damaged AOF as having lost its data after a full outage', async () => {
   const { rehearsal, master } = await withBases(SOON);
   await sleep(1500); // Wait for a mark after the last write.
   await crashAll(rehearsal);
@@ -85,9 +83,7 @@ it('treats a last master with a damaged AOF as having lost its data after a full
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('waits and logs once if the RDB format is too new for the engine, without affecting the other servers', {
-  tags: 'long',
-}, async () => {
+it('waits and logs once if the RDB format is too new for the engine, without affecting the other servers', async () => {
   const { rehearsal, master } = await withBases();
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   await rehearsal.crashPod(replica);

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, it } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
 import type { PodEvidence } from '../../../src/contract/evidence.js';

@@ -15,6 +15,7 @@ import { testConnections } from '../../../src/programs/agent/report/connections.
 import { Connection } from '../../../src/redis/connection.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { podOf, RunningMover, receivingTopology, topologySide } from '../mover/support/migration.js';
+import { crashAll } from './support/all-stopped.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { SHOP, startWithUsers } from './support/users.js';
@@ -37,6 +38,33 @@ it('passes its verification, and reports every executed write as done in a switc
   const report = await writer.report();
   const executed = await rehearsal.view.redis(newMaster, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
   expect(report).toMatchObject({ lost: 0, acknowledged: executed });
+});
+
+it('loses no acknowledged write in a pause, a crash, and a full outage that destroys a volume', {
+  timeout: 180_000,
+}, async () => {
+  const { rehearsal, master: paused } = await healthyRehearsal(DURABLE);
+  const writer = rehearsal.writer({ perSecond: 100 });
+  const recovered = async () => {
+    await rehearsal.healthy();
+    await acknowledged(rehearsal, writer, 50);
+    return rehearsal.healthy();
+  };
+  await recovered();
+  rehearsal.freeze(paused);
+  await rehearsal.masterOtherThan(paused);
+  rehearsal.thaw(paused);
+
+  const crashed = await recovered();
+  rehearsal.killServer(crashed);
+  await rehearsal.masterOtherThan(crashed);
+
+  const wiped = await recovered();
+  await crashAll(rehearsal);
+  rehearsal.loseVolume(wiped);
+  rehearsal.start();
+  await recovered();
+  expect(await writer.report()).toMatchObject({ lost: 0 });
 });
 
 it('works with TLS and users, also after a new password and a restart of the gateway', { tags: 'long' }, async () => {
@@ -78,7 +106,7 @@ it('reports every executed write as done in a switchover drill', { tags: 'long',
   expect(report).toMatchObject({ lost: 0, acknowledged: executed });
 });
 
-it('moves the master away from a hung gateway, past a replica whose gateway has exited', { tags: 'slow' }, async () => {
+it('moves the master away from a hung gateway, past a replica whose gateway has exited', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
   const [broken = '', working] = rehearsal.servers.filter((pod) => pod !== master);
   const writer = rehearsal.writer({ perSecond: 20 });

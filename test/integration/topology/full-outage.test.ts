@@ -1,4 +1,3 @@
-// @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { keysInKeptFiles } from '../restore/job-options.js';
@@ -21,7 +20,7 @@ it('restores the last master and all data after a full outage, even if a replica
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('does not start the first server empty if it lost its volume in a full outage', async () => {
+it('does not start the first server empty if it lost its volume in a full outage', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   expect(master).toBe('cache-0');
   await fill(rehearsal, master);
@@ -34,7 +33,9 @@ it('does not start the first server empty if it lost its volume in a full outage
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('promotes an empty server only if no reachable server has data, and keeps the files of one that returns', async () => {
+it('promotes an empty server only if no reachable server has data, and keeps the files of one that returns', {
+  tags: 'long',
+}, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   await fill(rehearsal, master);
   const keys = await rehearsal.view.redis(master, 'DBSIZE');

@@ -2,21 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
-import { crashAll, moved, SOON } from './support/all-stopped.js';
+import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { addToConfiguration } from './support/volume.js';
-
-it('promotes an up-to-date server if the last master has lost its volume in a full outage', async () => {
-  const { rehearsal, master } = await moved(Profile.STRICT, SOON);
-  await sleep(2500); // Wait for a mark in the AOF of the replica that has just resynced.
-  await crashAll(rehearsal);
-  rehearsal.loseVolume(master);
-  rehearsal.start();
-  const heir = await rehearsal.masterOtherThan(master);
-  expect(await rehearsal.healthy()).toBe(heir);
-  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
-});
 
 it('promotes another server after the timeout if the last master dies permanently while loading', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);

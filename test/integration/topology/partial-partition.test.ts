@@ -1,4 +1,3 @@
-// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Profile } from '../../../src/index.js';
@@ -19,7 +18,9 @@ async function startUnderWrites() {
 }
 
 describe.runIf(canDropPackets())('durable loses no write', { timeout: 120_000 }, () => {
-  it('if the master crashes while one replica is being replaced, and the stream to the other is held up', async () => {
+  it('if the master crashes while one replica is being replaced, and the stream to the other is held up', {
+    tags: 'long',
+  }, async () => {
     const { rehearsal, network, master, replicas, writer } = await startUnderWrites();
     const [replaced, lagging] = replicas;
     const heal = network.drop({ from: [lagging], container: 'redis', to: master, packets: 'reply data' });

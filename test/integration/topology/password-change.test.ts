@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { untilLogged } from './support/agent.js';
@@ -33,7 +33,6 @@ it('a password rotation loses no write, and both passwords work until the rollin
 }, 150_000);
 
 it('a pod that restarts too early in a rotation waits for the others, and then starts by itself', {
-  tags: 'long',
   timeout: 120_000,
 }, async () => {
   const { rehearsal, master } = await startWithOld();

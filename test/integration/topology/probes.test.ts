@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, it } from 'vitest';
 import { ask } from '../../../src/redis/connection.js';
 import { httpGet } from './support/agent.js';

@@ -30,7 +30,7 @@ it.for([
 );
 
 it('does not promote a lagging replica when the master crashes during the replacement of the other', {
-  tags: 'slow',
+  tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const writer = rehearsal.writer({ perSecond: 0, timeoutMs: 10_000 });
@@ -45,7 +45,7 @@ it('does not promote a lagging replica when the master crashes during the replac
   expect(await writer.report()).toMatchObject({ lost: 0 });
 });
 
-it('restarts a running replica whose record is damaged, and keeps the master', { tags: 'slow' }, async () => {
+it('restarts a running replica whose record is damaged, and keeps the master', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   await fill(rehearsal, master);
   await rehearsal.container('cache-1', 'agent').terminate(0);

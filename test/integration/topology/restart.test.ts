@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
@@ -22,7 +23,7 @@ import {
 } from './support/volume.js';
 
 const TIMEOUT_MS = 180_000;
-const LONG = { tags: 'long', timeout: TIMEOUT_MS };
+const LONG = { timeout: TIMEOUT_MS };
 const STRICT = { profile: Profile.STRICT };
 const MIB = 2 ** 20;
 
@@ -61,15 +62,15 @@ async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
   await untilLogged(rehearsal, 'loads=snapshot', [pod]);
 }
 
-for (const [name, props, tags] of [
-  ['strict', STRICT, 'slow'],
-  ['durable', { profile: Profile.DURABLE }, 'long'],
-  ['default', {}, 'long'],
-  ['Valkey', { ...STRICT, engine: Engine.valkey() }, 'long'],
+for (const [name, props] of [
+  ['strict', STRICT],
+  ['durable', { profile: Profile.DURABLE }],
+  ['default', {}],
+  ['Valkey', { ...STRICT, engine: Engine.valkey() }],
 ] as const) {
   it.skipIf('engine' in props && !hasEngine('valkey'))(
     `${name} needs no full sync in a rolling restart, and keeps every write on disk`,
-    { tags, timeout: TIMEOUT_MS },
+    LONG,
     async () => {
       const { rehearsal } = await started(props);
       const writer = rehearsal.writer();

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { Tls } from '../../../src/index.js';
@@ -26,9 +26,7 @@ async function withSidecar(props = {}, changes?: SidecarChanges) {
 }
 
 describe.skipIf(!hasHaproxy)('a client without timeouts, behind a sidecar proxy', () => {
-  it('reaches the new master about as fast as a Sentinel client, whether the old one is killed, deleted or frozen', {
-    tags: 'long',
-  }, async () => {
+  it('reaches the new master about as fast as a Sentinel client, whether the old one is killed, deleted or frozen', async () => {
     const { rehearsal, client } = await withSidecar();
     const plain = client();
     for (const [fault, begin, end] of [
@@ -56,7 +54,7 @@ describe.skipIf(!hasHaproxy)('a client without timeouts, behind a sidecar proxy'
     await plain.stop();
   });
 
-  it("stays connected when the master's agent restarts or a replica's pod freezes", { tags: 'long' }, async () => {
+  it("stays connected when the master's agent restarts or a replica's pod freezes", async () => {
     const { rehearsal, master, client } = await withSidecar();
     const plain = client();
     const writes = async () => {
@@ -78,7 +76,7 @@ describe.skipIf(!hasHaproxy)('a client without timeouts, behind a sidecar proxy'
 });
 
 describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
-  it('routes reads to replicas, or to the master if no replica is available', { tags: 'long' }, async () => {
+  it('routes reads to replicas, or to the master if no replica is available', async () => {
     const { rehearsal, master, sidecar } = await withSidecar();
     const isRead = (role: string) => async () => (await sidecar.role('read', rehearsal.endpoints.password)) === role;
     await rehearsal.until(isRead('slave'), 'readers are not led to a replica');

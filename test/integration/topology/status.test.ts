@@ -40,7 +40,7 @@ it('derives the status from the agents: healthy, or unhealthy while a replica ha
 });
 
 it('reports an outage if a restored topology loses its data, until it is restored again', {
-  tags: 'slow',
+  tags: 'long',
 }, async () => {
   const to = 's3:bucket';
   const backups = { schedule: '0 3 * * *', to, passwordSecret: 'cache-auth' };

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

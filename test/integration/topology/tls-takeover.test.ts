@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, it } from 'vitest';
 import { Profile, Tls } from '../../../src/index.js';
 import { hasOpenssl } from '../../support/openssl.js';

@@ -1,4 +1,3 @@
-// @module-tag long
 import { expect, it } from 'vitest';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { hasOpenssl } from '../../support/openssl.js';

@@ -1,5 +1,3 @@
-// @module-tag long
-
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';

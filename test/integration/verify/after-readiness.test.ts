@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 // Tests faults that occur after the readiness check. The verification runs in this process, so a fault can follow a
 // specific check.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';

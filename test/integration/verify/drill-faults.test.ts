@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 // Tests drills that fail, on real servers and Sentinels.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LiveTopology, until } from './live-topology.js';
@@ -60,7 +60,7 @@ describe('an observed failover', () => {
     expect(masters().map((one) => one.ask('DBSIZE'))).toEqual(['0']);
   });
 
-  test('exits with 2 on SIGTERM, and leaves no keys', { tags: 'long' }, async () => {
+  test('exits with 2 on SIGTERM, and leaves no keys', async () => {
     let terminate = () => {};
     const onLine = (line: string) => {
       if (line.includes('writers are running')) terminate();
@@ -72,7 +72,7 @@ describe('an observed failover', () => {
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
-  test('is unknown if no failover happens', { tags: 'long' }, async () => {
+  test('is unknown if no failover happens', async () => {
     const { verdict, of } = await verifyLive(live, 'none', () => {}, NEVER, OBSERVE);
     expect(verdict).toBe('unknown');
     expect(of('drill')?.found).toMatch(
@@ -81,7 +81,7 @@ describe('an observed failover', () => {
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
-  test("is unhealthy if the outage outlasts the drill's limit", { tags: 'long' }, async () => {
+  test("is unhealthy if the outage outlasts the drill's limit", async () => {
     const { verdict, of, said } = await verifyLive(live, 'drill', () => live.master.freeze(), NEVER, OBSERVE);
     live.master.thaw();
     expect(verdict).toBe('unhealthy');

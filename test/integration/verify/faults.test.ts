@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 // Runs the bundled program against one shared topology. Each test undoes its fault, except in the last group.
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { LiveTopology, PASSWORD, until } from './live-topology.js';

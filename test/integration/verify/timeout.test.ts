@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { expect, test, vi } from 'vitest';
 import { LiveTopology } from './live-topology.js';
 import { verifyLive } from './verify-live.js';

@@ -38,6 +38,4 @@ describe('the shell blocks of the how-to pages', () => {
     expect(blocks.length).toBeGreaterThan(100);
     expect(blocks.filter(({ text }) => !known.includes(text))).toEqual([]);
   });
-
-  it.skip.each(NOT_RUN)('%s: "%s" is not run, because %s', () => {});
 });

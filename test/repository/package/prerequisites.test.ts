@@ -131,13 +131,13 @@ test('warns and continues without valkey-server, shellcheck, strace, haproxy, op
   }
 });
 
-test('in CI, tries to install the optional tools and continues if that fails', () => {
+test('with `all`, tries to install the optional tools and continues if that fails', () => {
   fake('redis-server');
   fake('busybox');
   fakeSudo();
   fakeInstaller('apt-get', 'exit 100');
   fakeInstaller('apt-cache', '');
-  const { status, calls } = run({ CI: 'true' });
+  const { status, calls } = run({}, ['all']);
   expect(status).toBe(0);
   expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(14);
 });

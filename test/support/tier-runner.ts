@@ -1,0 +1,28 @@
+import { type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest';
+import { tierOf } from './tiers.js';
+
+/**
+ * Runs the tests of the tier that the project sets in TEST_TIER. Vitest's own tag filter reports all other tests as
+ * skipped, which would hide the few tests that are skipped because a program is missing.
+ */
+export default class TierRunner extends TestRunner {
+  /** Sends the collected tests to the reporters. Vitest sets this hook after it has constructed the runner. */
+  declare onCollected: (files: RunnerTestFile[]) => unknown;
+
+  onBeforeCollect(): void {
+    const report = this.onCollected;
+    this.onCollected = (files) => {
+      this.onCollected = report;
+      for (const file of files) file.tasks = this.ownTasks(file.tasks);
+      return report(files);
+    };
+  }
+
+  private ownTasks(tasks: RunnerTask[]): RunnerTask[] {
+    return tasks.filter((task) => {
+      if (task.type === 'test') return tierOf(task.tags ?? []) === this.config.env.TEST_TIER;
+      task.tasks = this.ownTasks(task.tasks);
+      return task.tasks.length > 0;
+    });
+  }
+}

@@ -1,0 +1,35 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { read, root } from '../repository/docs/support/pages.js';
+import { tiersIn } from './tiers.js';
+
+const inFile = (tag: string) => `// @${'module-tag'} ${tag}\n`;
+const inTest = (tag: string) => `it('works', { tags: '${tag}' }, run);\n`;
+
+it.each([
+  ['no tag', '', ['quick']],
+  ['a long test', inTest('long'), ['quick', 'long']],
+  ['slow tests, of which one is long', inFile('slow') + inTest('long'), ['slow', 'long']],
+  ['only long tests', inFile('long') + inTest('slow'), ['long']],
+])('finds the tiers of a file with %s', (_, source, tiers) => {
+  expect(tiersIn(source)).toEqual(tiers);
+});
+
+it('every tag is a string literal, because no project would find a test with a computed tag', () => {
+  const files = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' });
+  const hasComputedTag = (file: string) => /[{,]\s+tags(,| }|: [^'])/.test(read(`test/${file}`));
+  expect(files.filter((file) => file.endsWith('.test.ts') && hasComputedTag(file))).toEqual([]);
+});
+
+it("the test of each of the README's promises exists, and is in the quick tier", () => {
+  const rows = [...read('CONTRIBUTING.md').matchAll(/\((test\/integration\/\S+)\) \| (.+) \|$/gm)];
+  expect(rows.length).toBeGreaterThan(15);
+  for (const [, file = '', name = ''] of rows) {
+    const source = read(file);
+    expect(source, file).toContain(name);
+    expect(tiersIn(source), file).toContain('quick');
+    const [options = ''] = source.slice(source.indexOf(name)).split('=>');
+    expect(tiersIn(options), name).toEqual(['quick']);
+  }
+});
