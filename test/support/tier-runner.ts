@@ -10,6 +10,8 @@ export default class TierRunner extends TestRunner {
   declare onCollected: (files: RunnerTestFile[]) => unknown;
 
   onBeforeCollect(): void {
+    // A file is empty here if each of its tests has the tag of another tier.
+    this.config.passWithNoTests = true;
     const report = this.onCollected;
     this.onCollected = (files) => {
       this.onCollected = report;
