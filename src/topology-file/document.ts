@@ -11,26 +11,26 @@ import {
   visit,
 } from 'yaml';
 import type { Path } from '../constructs/schema/read-context.js';
-import { findLayoutError } from './layout.js';
-import type { LayoutError } from './lines.js';
 import type { FilePosition } from './problem.js';
+import { explainSyntaxError, missingColon, type SyntaxMistake } from './syntax-error.js';
 
 /** A parsed YAML file. It keeps the position of every key and value, for error messages. */
 export class TopologyDocument {
   /** The file's content. Undefined if there are syntax errors. */
   readonly value: Record<string, unknown> | undefined;
-  readonly errors: readonly LayoutError[];
+  readonly errors: readonly SyntaxMistake[];
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
-  /**
-   * Parses the text of a YAML file.
-   * @param isKnown returns whether a path is a valid key, so that errors can suggest the right indentation
-   */
-  constructor(text: string, isKnown?: (path: readonly string[]) => boolean) {
+  constructor(text: string) {
     // Enable merge keys (`<<: *default`). They are only part of YAML 1.1, but users expect them.
-    this.document = parseDocument(text, { lineCounter: this.lines, prettyErrors: false, merge: true });
-    this.errors = this.findErrors(() => findLayoutError(text, isKnown));
+    this.document = parseDocument(text, {
+      lineCounter: this.lines,
+      prettyErrors: false,
+      merge: true,
+      keepSourceTokens: true,
+    });
+    this.errors = this.findErrors(text);
     if (this.errors.length === 0) {
       try {
         this.value = this.document.toJS({ maxAliasCount: MAX_ALIASES });
@@ -40,7 +40,7 @@ export class TopologyDocument {
         const message = /merge/i.test((error as Error).message)
           ? "'<<' must refer to a mapping or a list of mappings"
           : `YAML aliases must not expand to more than ${MAX_ALIASES} values`;
-        this.errors = [{ position: this.firstAlias(), message }];
+        this.errors = [{ offset: this.firstAlias(), message }];
       }
     }
   }
@@ -68,34 +68,28 @@ export class TopologyDocument {
     return isScalar(node) ? node.source : undefined;
   }
 
-  /**
-   * Returns the syntax errors.
-   * @param layout a callback that looks for a clearer error to report instead of the parser's
-   */
-  private findErrors(layout: () => LayoutError | undefined): LayoutError[] {
+  private findErrors(text: string): SyntaxMistake[] {
     // Ignore BAD_INDENT, which the parser reports for a closing bracket that is aligned with its key. That style is
     // common, and parsers accept it.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
     const errors = [...this.document.errors, ...warnings];
-    const explained = errors.flatMap(({ code, pos: [offset] }) => {
-      const message = code === 'DUPLICATE_KEY' ? this.describeRepetition(offset) : EXPLAINED[code];
-      return message === undefined ? [] : [{ position: this.position(offset), message }];
-    });
-    if (errors.length > 0 && explained.length === errors.length) return explained.slice(0, 10);
-    const [first] = errors;
-    // Later errors usually follow from the first one.
-    if (first) {
-      return [layout() ?? { position: this.position(first.pos[0]), message: `invalid YAML: ${first.message}` }];
+    const mistakes: SyntaxMistake[] = [];
+    for (const error of errors.slice(0, MAX_ERRORS)) {
+      const [offset] = error.pos;
+      const message = error.code === 'DUPLICATE_KEY' ? this.describeRepetition(offset) : EXPLAINED[error.code];
+      // Errors of other kinds usually follow from the first error.
+      if (message === undefined) return [mistakes[0] ?? explainSyntaxError(text, this.document, error)];
+      mistakes.push({ offset, message });
     }
+    if (mistakes.length > 0) return mistakes;
     const { contents } = this.document;
     if (contents === null || (isScalar(contents) && contents.value === null)) {
-      return [
-        { position: { line: 1, column: 1 }, message: `the file is empty. Add at least one key, such as ${SMALLEST}.` },
-      ];
+      return [{ offset: 0, message: `the file is empty. Add at least one key, such as ${SMALLEST}.` }];
     }
     if (!isMap(contents)) {
       const message = `a topology must be a mapping of keys to values, such as ${SMALLEST}`;
-      return [layout() ?? { position: this.position(startOf(contents) ?? 0), message }];
+      const offset = startOf(contents) ?? 0;
+      return [missingColon(text, offset) ?? { offset, message }];
     }
     return this.findUnsupported();
   }
@@ -105,11 +99,11 @@ export class TopologyDocument {
    * aliases without an anchor. It avoids the YAML library's `resolve`, which searches the whole document for each
    * alias.
    */
-  private findUnsupported(): LayoutError[] {
-    const unsupported: LayoutError[] = [];
+  private findUnsupported(): SyntaxMistake[] {
+    const unsupported: SyntaxMistake[] = [];
     const anchors = new Set<string>();
     const add = (node: unknown, message: string) => {
-      unsupported.push({ position: this.position(startOf(node) ?? 0), message });
+      unsupported.push({ offset: startOf(node) ?? 0, message });
     };
     visit(this.document, {
       Pair: (_, { key }) => {
@@ -146,7 +140,7 @@ export class TopologyDocument {
     return message;
   }
 
-  private firstAlias(): FilePosition {
+  private firstAlias(): number {
     let offset = 0;
     visit(this.document, {
       Alias: (_, alias) => {
@@ -154,15 +148,17 @@ export class TopologyDocument {
         return visit.BREAK;
       },
     });
-    return this.position(offset);
+    return offset;
   }
 
-  private position(offset: number): FilePosition {
+  /** Converts an index in the file's text to a line and a column. */
+  position(offset: number): FilePosition {
     const { line, col } = this.lines.linePos(offset);
     return { line: Math.max(line, 1), column: Math.max(col, 1) };
   }
 }
 
+const MAX_ERRORS = 10;
 const MAX_ALIASES = 100;
 const PROTOTYPE_KEYS = ['__proto__', 'prototype', 'constructor'];
 const SMALLEST = "'memory: 1Gi'";

@@ -100,10 +100,14 @@ function readBase(file: string, fail: (message: string) => Error): string {
 
 function readDocument(file: string, text: string): TopologyDocument {
   try {
-    const isKnown = (path: readonly string[]) => path.join() === 'extends' || !!entryAt(topologyKeys.entries, path);
-    const document = new TopologyDocument(text, isKnown);
+    const document = new TopologyDocument(text);
     if (document.value) return document;
-    throw new TopologyFileError(sortProblems(document.errors.map((syntaxError) => ({ file, ...syntaxError }))));
+    const problems = document.errors.map(({ offset, message }) => ({
+      file,
+      position: document.position(offset),
+      message,
+    }));
+    throw new TopologyFileError(sortProblems(problems));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TopologyFileError([{ file, message: 'the brackets or lists are nested too deeply' }]);

@@ -15,32 +15,32 @@ test.each<[string, string[], string]>([
   [
     'a key indented under a scalar value',
     ['profile: strict', '', 'memory: 1Gi', '  verification: true'],
-    "4:3: 'verification' is indented under 'memory', which already has a value. Remove 2 spaces.",
+    "4:3: 'verification' has the wrong indentation. Use no spaces to align it with 'memory'.",
   ],
   [
     'a key one space too deep',
     ['failover:', '  downAfter: 3s', '   tiltPeriod: 5s'],
-    "3:4: 'tiltPeriod' is indented under 'downAfter', which already has a value. Remove 1 space.",
+    "3:4: 'tiltPeriod' has the wrong indentation. Use 2 spaces to align it with 'downAfter', or no spaces to align it with 'failover'.",
   ],
   [
     'a nested key one space too shallow',
     ['failover:', '  downAfter: 3s', ' tiltPeriod: 5s'],
-    "3:2: 'tiltPeriod' is indented by 1 space, which matches no key above it. Use 2 spaces to align it with 'downAfter'.",
+    "3:2: 'tiltPeriod' has the wrong indentation. Use 2 spaces to align it with 'downAfter', or no spaces to align it with 'failover'.",
   ],
   [
     'a top-level key indented by one space',
     ['failover:', '  downAfter: 3s', ' memory: 1Gi'],
-    "3:2: 'memory' is indented by 1 space, which matches no key above it. Use no spaces to align it with 'failover'.",
+    "3:2: 'memory' has the wrong indentation. Use 2 spaces to align it with 'downAfter', or no spaces to align it with 'failover'.",
   ],
   [
     'a first line that is indented',
     [' memory: 1Gi', 'servers: 3'],
-    "1:2: this key is indented by 1 space, but 'servers' on line 2 by no spaces. Start all top-level keys in the same column.",
+    "2:1: 'servers' has the wrong indentation. Use 1 space to align it with 'memory'.",
   ],
   [
     'a list item that is too shallow',
     ['network:', '  clients:', '    namespaces:', '    - shop', '   - other'],
-    "5:4: '-' is indented by 3 spaces, which matches no key above it. Use 4 spaces to align it with '-'.",
+    "5:4: '-' has the wrong indentation. Use 4 spaces to align it with '-'.",
   ],
   [
     'a tab',
@@ -50,12 +50,12 @@ test.each<[string, string[], string]>([
   [
     'a list item among keys',
     ['memory: 1Gi', '- servers: 3'],
-    "2:1: a list item cannot appear among keys such as 'memory'. Remove the '-'.",
+    "2:1: a list item cannot appear among keys. Remove the '-'.",
   ],
   [
     'a key among list items',
     ['labels:', '  - a', '  b: c'],
-    "3:3: the key 'b' cannot appear among list items. Align it with 'labels'.",
+    "3:3: 'b' has the wrong indentation. Use no spaces to align it with 'labels'.",
   ],
   [
     'a missing space after the colon',
@@ -101,6 +101,21 @@ test.each<[string, string[], string]>([
   ['a mismatched bracket', ['network: { clients: { namespaces: [shop }}'], '1:41: expected ] to close the preceding ['],
   ['an extra closing brace', ['auth: { secret: { name: x } }}'], "1:30: unexpected text after the value. Remove '}'."],
   ['a value that needs quotes', ['registry: @mirror'], '1:11: a value that begins with @ must be in quotes: "@mirror"'],
+  [
+    'a misaligned key after a comment',
+    ['failover:', '  downAfter: 3s', '', '# size', ' memory: 1Gi'],
+    "5:2: 'memory' has the wrong indentation. Use 2 spaces to align it with 'downAfter', or no spaces to align it with 'failover'.",
+  ],
+  [
+    'a colon in a value',
+    ['name: my cache: one'],
+    '1:7: a value that contains a colon must be in quotes: "my cache: one"',
+  ],
+  [
+    'a missing comma',
+    ['labels: { a: b c: d }'],
+    '1:14: a comma is missing. Separate the entries in brackets with commas.',
+  ],
   ['a duplicate key', ['servers: 3', 'servers: 5'], "2:1: 'servers' is already set on line 1. Remove one of them."],
   [
     'a key aligned with its parent',
@@ -129,7 +144,7 @@ test('valid syntax is not reported because of an error elsewhere', () => {
     'annotations:',
     '  note: |',
     '    some: text',
-    '   - of ours',
+    '    - of ours',
     '  "quoted/key": &same x',
     'network:',
     '  clients:',
