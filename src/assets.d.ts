@@ -1,3 +1,6 @@
+/** The package version, injected by the build. */
+declare const VERSION: string;
+
 /** A shell script, imported as text. It is embedded at build or test time (see asset-plugins.mjs). */
 declare module '*.sh' {
   const text: string;

@@ -1,12 +1,14 @@
 // The cdk8s app of this repository. It runs the `synth` command for the topology files in charts/, and adds the
 // TypeScript charts in the same transaction. Each of those has the default export `(app: App) => Chart`. The build
 // compiles them into this tool, which is not part of the package.
+
 import { basename } from 'node:path';
 import { App } from 'cdk8s';
 import { CHARTS, chartFilesIn, idOf } from '../src/cli/shared/charts.js';
+import { printWarnings } from '../src/cli/shared/image-warnings.js';
 import type { ManifestFile } from '../src/cli/shared/manifests.js';
-import { printWarningsOf, writeManifests } from '../src/cli/synth/command.js';
-import { manifestsOf } from '../src/cli/synth/run.js';
+import { manifestsOf } from '../src/cli/synth/build.js';
+import { writeManifests } from '../src/cli/synth/run.js';
 
 async function synthesize(file: string): Promise<ManifestFile> {
   const name = basename(file, '.ts');
@@ -33,7 +35,7 @@ async function main(): Promise<void> {
   const built = manifestsOf(chartFilesIn(CHARTS), charts);
   if (built.length === 0) throw new Error(`${CHARTS}/ contains no topology. Add a .yaml or a .ts file.`);
   await writeManifests(built, { prune: true });
-  await printWarningsOf(built);
+  printWarnings(built);
 }
 
 main().catch((error: Error) => {

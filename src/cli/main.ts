@@ -1,31 +1,42 @@
+import { CommanderError } from '@commander-js/extra-typings';
 import { formatLocation, type Problem, TopologyFileError } from '../topology-file/problem.js';
-import { COMMANDS, DEFAULT_COMMAND } from './commands.js';
-import { parseArguments } from './shared/arguments.js';
+import type { Subcommand } from './commands/subcommand.js';
+import { program, withCommandName } from './program.js';
 import { PROGRAM, UsageError } from './shared/command.js';
 import { EXIT } from './shared/exit-codes.js';
 import { Interrupted } from './shared/interrupt.js';
 import { printError, printJson } from './shared/print.js';
 import { colored } from './shared/terminal.js';
 
-// Set `exitCode` instead of calling `process.exit()`, so that pending output is flushed.
-main(process.argv.slice(2)).then((status) => {
-  process.exitCode = status;
-});
+void main(process.argv.slice(2));
 
-async function main(words: readonly string[]): Promise<number> {
+/** Runs the CLI. Sets `exitCode` instead of calling `process.exit()`, so that pending output is flushed. */
+async function main(words: readonly string[]): Promise<void> {
   let failure: number = EXIT.failed;
   let asJson = words.includes('--json');
+  program.hook('preAction', (_, command) => {
+    failure = (command as Subcommand).props.failure ?? EXIT.failed;
+    asJson = command.getOptionValue('json') === true;
+  });
   try {
-    const { command, call } = parseArguments(words, COMMANDS, DEFAULT_COMMAND);
-    failure = command.failure ?? EXIT.failed;
-    asJson = call.json;
-    return await command.run(call);
+    await program.parseAsync(withCommandName(words), { from: 'user' }).catch(throwUnlessHelp);
   } catch (error) {
-    if (error instanceof Interrupted) return error.exitStatus;
+    if (error instanceof Interrupted) {
+      process.exitCode = error.exitStatus;
+      return;
+    }
     if (asJson) printJson({ error: asData(error) });
     else printError(explain(error));
-    return error instanceof UsageError ? EXIT.usage : failure;
+    process.exitCode = error instanceof UsageError ? EXIT.usage : failure;
   }
+}
+
+/** Rethrows an error, and converts those of Commander to a `UsageError`. Commander also throws after printing the help. */
+function throwUnlessHelp(error: unknown): void {
+  if (!(error instanceof CommanderError)) throw error;
+  if (error.exitCode === EXIT.ok) return;
+  const sentence = error.message.replace(/^error: (.)/, (_, initial: string) => initial.toUpperCase());
+  throw new UsageError(sentence.replace(/\n\((Did you mean .*)\)$/, '. $1'));
 }
 
 function explain(error: unknown): string {

@@ -1,4 +1,5 @@
 import type { LogEvent } from './log.js';
+import { alignRow } from './table.js';
 
 /**
  * The result of a check. `unhealthy` means that a problem was observed. `unknown` means that a check could not
@@ -72,3 +73,8 @@ export type VerificationEvent = LogEvent &
     | { readonly event: 'check'; readonly check: CheckReport }
     | { readonly event: 'report'; readonly report: VerificationReport }
   );
+
+/** Formats a line of a verification's log, in which the lines of the Job and those of the CLI share their columns. */
+export function checkLine(mark: string, check: string, text: string): string {
+  return alignRow([mark, check, text], { widths: [5, 'wrong-password'.length], gap: ' ' });
+}

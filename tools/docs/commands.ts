@@ -1,34 +1,15 @@
-/** The output of `help --json`. */
-export interface Described {
-  readonly commands: readonly {
-    readonly name: string;
-    readonly summary: string;
-    readonly usage: string;
-    readonly notes: readonly string[];
-    readonly options: readonly DescribedOption[];
-    readonly examples: readonly { readonly command: string; readonly meaning: string }[];
-  }[];
-  readonly commonOptions: readonly DescribedOption[];
-  readonly exit: readonly { readonly status: number; readonly meaning: string }[];
-}
-
-interface DescribedOption {
-  readonly name: string;
-  readonly short?: string;
-  readonly value?: string;
-  readonly meaning: string;
-}
+import type { CommandDescriptions } from '../../src/cli/commands/subcommand.js';
 
 const PROGRAM = 'cdk8s-redis-sentinel';
 const MARKED = /<!-- commands -->[\s\S]*?<!-- end -->/;
 
 /** Returns the page with its command reference regenerated. */
-export function withCommands(page: string, described: Described): string {
+export function withCommands(page: string, described: CommandDescriptions): string {
   if (!MARKED.test(page)) throw new Error('the page has no marks <!-- commands --> and <!-- end -->');
   return page.replace(MARKED, () => `<!-- commands -->\n\n${commandsText(described)}\n\n<!-- end -->`);
 }
 
-function commandsText({ commands, commonOptions, exit }: Described): string {
+function commandsText({ commands, commonOptions, exit }: CommandDescriptions): string {
   return [
     table(
       ['command', 'what it does'],
@@ -57,7 +38,7 @@ function commandsText({ commands, commonOptions, exit }: Described): string {
   ].join('\n\n');
 }
 
-function optionTable(options: readonly DescribedOption[]): string {
+function optionTable(options: CommandDescriptions['commonOptions']): string {
   const rows = options.map(({ name, short, value, meaning }) => {
     const spelled = [...(short ? [short] : []), `${name}${value ? ` ${value}` : ''}`];
     return [spelled.map((each) => `\`${each}\``).join(', '), meaning];

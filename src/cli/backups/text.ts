@@ -1,6 +1,6 @@
 import { type Backup, type Catalog, type CatalogEntry, protectedCollapses } from '../../contract/backups/catalog.js';
+import { alignColumns } from '../../contract/table.js';
 import { ageText } from '../shared/age-text.js';
-import { alignColumns } from '../shared/print.js';
 
 /**
  * The number of recent FLUSHALL and FLUSHDB commands to list. Without a limit, an application that flushes regularly

@@ -1,22 +1,14 @@
 import type { CliLogin } from '../../contract/cli-login.js';
+import type { cliCommand } from '../commands/operations.js';
 import { describeSilence, findMaster, findPod, observeRunning, runInAgent } from '../shared/agents.js';
-import { UsageError } from '../shared/command.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { printError } from '../shared/print.js';
-import type { Target } from '../shared/target.js';
+import { targetOf } from '../shared/target.js';
 import type { ObservedPod } from '../status/observation.js';
 import session from './session.sh';
 
-export interface CliOptions {
-  /** The arguments for redis-cli. */
-  readonly args: readonly string[];
-  readonly json: boolean;
-  readonly pod?: string;
-  readonly user?: string;
-  readonly sentinel: boolean;
-  /** The timeout of each request before the session starts, in milliseconds. */
-  readonly timeout?: number;
-}
+type CliOptions = OptionsOf<typeof cliCommand>;
 
 /** The options and commands of redis-cli that take a password. */
 const WITH_PASSWORD = [
@@ -28,8 +20,9 @@ const WITH_PASSWORD = [
 const READS_INPUT = ['-x', '-X', '--pipe'];
 
 /** Runs redis-cli in a pod, attached to this process's standard streams. Returns its exit status. */
-export async function runCli(target: Target, options: CliOptions): Promise<number> {
-  const { args, json, user, sentinel, timeout } = options;
+export async function run(operand: string, args: readonly string[], options: CliOptions): Promise<number> {
+  const target = targetOf(operand, options);
+  const { json, user, sentinel, timeout } = options;
   if (WITH_PASSWORD.some((pattern) => pattern.test(args.join(' ')))) {
     throw new UsageError(
       "The command contains a password, which would appear in the API server's audit log. Log in with --user, or send the command through standard input.",

@@ -1,6 +1,18 @@
 import { type ClientFacts, clientEnvironment } from '../../constructs/access/client-facts.js';
-import { UsageError } from '../shared/command.js';
+import type { clientCommand } from '../commands/local.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { print, printJson } from '../shared/print.js';
+import { clusterOf } from '../shared/target.js';
+import { resolveTopology } from '../shared/topology-input.js';
 import { encode } from '../shared/yaml.js';
+import { sidecarText } from './sidecar.js';
+
+export async function run(operand: string, options: OptionsOf<typeof clientCommand>): Promise<void> {
+  const { json, format = 'env', prefix, user } = options;
+  const { settings, client: facts } = await resolveTopology(operand, clusterOf(options));
+  if (json || format === 'json') printJson(facts);
+  else print(format === 'sidecar' ? sidecarText(settings, facts) : clientText(facts, format, prefix, user));
+}
 
 export function clientText(facts: ClientFacts, format: 'env' | 'values', prefix = 'REDIS', user?: string): string {
   if (!/^[A-Z][A-Z0-9_]*$/.test(prefix)) {

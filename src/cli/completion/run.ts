@@ -1,21 +1,24 @@
-import { COMMON_OPTIONS, type Command, PROGRAM, SHORT } from '../shared/command.js';
+import type { CommandDescriptions } from '../commands/subcommand.js';
+import { PROGRAM, SHORT } from '../shared/command.js';
 import { shellQuote } from '../shared/suggested.js';
 
 export type Shell = 'bash' | 'zsh' | 'fish';
+type Command = CommandDescriptions['commands'][number];
 
 /** Generates a shell's completion script from the command definitions. The script is static and never runs the CLI. */
-export function completionScript(shell: Shell, commands: readonly Command[]): string {
-  return { bash, zsh, fish }[shell](commands);
+export function completionScript(shell: Shell, { commands, commonOptions }: CommandDescriptions): string {
+  const complete = commands.map((command) => ({ ...command, options: [...command.options, ...commonOptions] }));
+  return { bash, zsh, fish }[shell](complete);
 }
 
 /** Returns the words to complete after a command: its options, and the allowed values of its arguments. */
 function wordsOf({ options, operands }: Command): string[] {
-  const names = [...options, ...COMMON_OPTIONS].flatMap(({ short, name }) => (short ? [short, name] : [name]));
-  return [...names, ...(operands.choices ?? [])];
+  const names = options.flatMap(({ short, name }) => (short ? [short, name] : [name]));
+  return [...names, ...(operands[0]?.choices ?? [])];
 }
 
 function takesFiles({ operands }: Command): boolean {
-  return operands.kind === 'file' || operands.kind === 'topology';
+  return operands.some(({ name, choices }) => !choices && name !== 'key');
 }
 
 function bash(commands: readonly Command[]): string {
@@ -53,12 +56,12 @@ function zsh(commands: readonly Command[]): string {
     ({ name, summary }) => `    ${shellQuote(`${name}:${summary.replaceAll(':', '\\:')}`)}`,
   );
   const cases = commands.map((command) => {
-    const specs = [...command.options, ...COMMON_OPTIONS].map(({ name, short, value, choices, meaning }) => {
+    const specs = command.options.map(({ name, short, value, choices, meaning }) => {
       const names = short ? `{${short},${name}}` : name;
       const valueSpec = value ? `:${value}:${choices ? `(${choices.join(' ')})` : '_files'}` : '';
       return `${names}${shellQuote(`[${meaning.replaceAll(/[[\]]/g, '')}]${valueSpec}`)}`;
     });
-    const { choices } = command.operands;
+    const choices = command.operands[0]?.choices;
     const rest = choices
       ? [shellQuote(`*:word:(${choices.join(' ')})`)]
       : takesFiles(command)
@@ -94,12 +97,14 @@ function fish(commands: readonly Command[]): string {
     const when = `-n ${shellQuote(`__fish_seen_subcommand_from ${name}`)}`;
     return [
       `complete -c ${PROGRAM} -n __fish_use_subcommand -a ${name} -d ${shellQuote(summary)}`,
-      ...[...options, ...COMMON_OPTIONS].map((option) => {
+      ...options.map((option) => {
         const short = option.short ? ` -s ${option.short.slice(1)}` : '';
         const value = option.choices ? ` -x -a ${shellQuote(option.choices.join(' '))}` : option.value ? ' -r' : '';
         return `complete -c ${PROGRAM} ${when} -l ${option.name.slice(2)}${short}${value} -d ${shellQuote(option.meaning)}`;
       }),
-      ...(operands.choices ? [`complete -c ${PROGRAM} ${when} -f -a ${shellQuote(operands.choices.join(' '))}`] : []),
+      ...(operands[0]?.choices
+        ? [`complete -c ${PROGRAM} ${when} -f -a ${shellQuote(operands[0].choices.join(' '))}`]
+        : []),
     ];
   });
   return `# fish completion of ${PROGRAM}\n${lines.join('\n')}\ncomplete -c ${SHORT} -w ${PROGRAM}\n`;

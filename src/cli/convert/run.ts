@@ -1,30 +1,16 @@
 import { basename, extname } from 'node:path';
+import { alignColumns } from '../../contract/table.js';
 import { schemaLine } from '../../topology-file/json-schema.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
+import type { convertCommand } from '../commands/local.js';
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
-import { alignColumns, wrapped } from '../shared/print.js';
+import type { OptionsOf } from '../shared/command.js';
+import { PACKAGE_DIR } from '../shared/package-dir.js';
+import { print, printError, printJson, wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { escapeControls } from '../shared/terminal.js';
 import { type Conversion, convert } from './convert.js';
-
-export interface ConvertOptions {
-  /** The path of the input file, or `-` for standard input. */
-  readonly file: string;
-  /** The topology file to write. @default - no file is written */
-  readonly output?: string;
-  /** The ID of the source format. @default - detected from the file */
-  readonly from?: string;
-  /** Whether to overwrite an existing output file. */
-  readonly force: boolean;
-  /** The directory of this package, which contains the JSON schema. */
-  readonly home: string;
-}
-
-export interface ConversionOutput extends Conversion {
-  /** The file that was written, if any. */
-  readonly file?: string;
-}
 
 /** The topology's name if `--output` is not given. With `--output`, the topology is named after that file. */
 const DEFAULT_NAME = 'cache';
@@ -33,17 +19,24 @@ const DEFAULT_NAME = 'cache';
  * Converts an input file, and writes the topology file if `output` is set.
  * @throws if the source cannot be read or converted, or the output file exists and `force` is false
  */
-export function convertFile({ file, output: outputArgument, from, force, home }: ConvertOptions): ConversionOutput {
+export function run(
+  file: string,
+  { output: outputArgument, from, force, json }: OptionsOf<typeof convertCommand>,
+): void {
   const output = outputArgument === undefined ? undefined : newFileOf(outputArgument);
   const name = output === undefined ? DEFAULT_NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
   if (output !== undefined) parseTopology(output, 'profile: default\n');
   const conversion = converted(file, name, from);
-  const text = `${schemaLine(schemaPath(output ?? STDIN, home))}\n${conversion.text}`;
+  const text = `${schemaLine(schemaPath(output ?? STDIN, PACKAGE_DIR))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.
   parseTopology(output ?? `${DEFAULT_NAME}.yaml`, text);
   if (output !== undefined) writeNew(output, text, force);
-  return { ...conversion, text, file: output };
+  if (json) printJson({ ...conversion, text, file: output });
+  else {
+    if (output === undefined) print(text.trimEnd());
+    printError(report(conversion, output));
+  }
 }
 
 function converted(file: string, name: string, from?: string): Conversion {
@@ -56,15 +49,7 @@ function converted(file: string, name: string, from?: string): Conversion {
 
 const WIDTH = 110;
 
-export function report({
-  from,
-  notTaken,
-  secret,
-  addresses,
-  clientLabel,
-  migrateFrom,
-  file: output,
-}: ConversionOutput): string {
+function report({ from, notTaken, secret, addresses, clientLabel, migrateFrom }: Conversion, output?: string): string {
   return [
     `${output ?? 'The topology above'} was converted from ${from}.`,
     ...(notTaken.length > 0 ? ['', 'Keys that were not converted:'] : []),

@@ -1,27 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CutoverRequest, MigrationSide, MoverEvent } from '../../contract/mover.js';
-import { confirm, contextOf } from '../shared/confirm.js';
+import type { cutoverCommand } from '../commands/recovery.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
-import type { Target } from '../shared/target.js';
+import { withSteps } from '../shared/progress.js';
+import { targetOf } from '../shared/target.js';
 import { checkClients } from './blocked-clients.js';
-import { type DiscardOptions, discardSide } from './discard.js';
+import { discardSide } from './discard.js';
 import { MoverPod } from './mover-pod.js';
 import { applySwitch, ownerWarning, planSwitch, refuseIfReconciled, type ServiceSwitch } from './switch-service.js';
 
-export interface CutoverOptions {
+interface CutoverOptions extends OptionsOf<typeof cutoverCommand> {
   readonly request: CutoverRequest;
-  /** Only run the preflight checks. */
-  readonly isCheck: boolean;
-  /** The migration side whose data is deleted and copied again from the other side. If set, there is no cutover. */
-  readonly discard?: Pick<DiscardOptions, 'side' | 'skipDump'>;
-  readonly compare: number | 'all';
-  readonly ignoreClients: boolean;
-  /** The names of the Services to point at the new master (`--switch-service`). */
-  readonly services: readonly string[];
-  /** Whether the user has suspended the GitOps tool that manages these Services. */
-  readonly isSyncSuspended: boolean;
-  readonly isConfirmed: boolean;
   readonly report: (line: string) => void;
 }
 
@@ -34,13 +26,16 @@ const SERVICE_DELAY_MS = 1000;
 const OUTCOME_TIMEOUT_MS = 60_000;
 const OUTCOME_POLL_MS = 250;
 
-/**
- * Runs the `cutover` command, and throws if it fails. If the writes have already moved to the requested side, the
- * command only switches the Services.
- */
-export async function cutOverInCluster(target: Target, options: CutoverOptions): Promise<void> {
+/** Runs the `cutover` command. If the writes have already moved to the requested side, it only switches the Services. */
+export async function run(operand: string, options: OptionsOf<typeof cutoverCommand>): Promise<void> {
+  const { back, writersStopped = false, force = false } = options;
+  if (options.skipDump && !options.discard) throw new UsageError('--skip-dump needs --discard');
+  if (!options.check) requireConfirmable(options);
+  const request: CutoverRequest = { to: back ? 'source' : 'target', writersStopped, force };
+  const target = targetOf(operand, options);
   const kubectl = new Kubectl(target.kubectl);
-  await new Cutover(kubectl, await MoverPod.find(kubectl, target.name), options).run();
+  const mover = await MoverPod.find(kubectl, target.name);
+  await withSteps(options.json, (report) => new Cutover(kubectl, mover, { ...options, request, report }).run());
 }
 
 class Cutover {
@@ -52,13 +47,13 @@ class Cutover {
 
   async run(): Promise<void> {
     const { kubectl, mover } = this;
-    const { request, isCheck, discard, services, report } = this.options;
-    if (discard) return discardSide(mover, { ...discard, confirm: (change) => this.announce(change), report });
+    const { request, discard: side, skipDump = false, switchService: services = [], report } = this.options;
+    if (side) return discardSide(mover, { side, skipDump, confirm: (change) => this.announce(change), report });
     const isBack = request.to === 'source';
     const switches = await Promise.all(services.map((name) => planSwitch(kubectl, mover, name, isBack)));
-    if (!this.options.isSyncSuspended) refuseIfReconciled(switches);
+    if (!this.options.syncSuspended) refuseIfReconciled(switches);
     for (const { service } of isBack ? [] : switches) this.warn(ownerWarning(service));
-    if (isCheck) return this.check(switches);
+    if (this.options.check) return this.check(switches);
 
     const hasMoved = (await mover.writer()) === request.to;
     if (hasMoved) report(`The ${request.to} already accepts writes.`);
@@ -91,7 +86,7 @@ class Cutover {
   }
 
   private describeChange(hasMoved: boolean): string {
-    const { request, services } = this.options;
+    const { request, switchService: services = [] } = this.options;
     const [from, to] = [request.to === 'target' ? 'source' : 'target', request.to] as const;
     const move = `This moves the writes from ${this.mover.describe(from)} to ${this.mover.describe(to)}.`;
     return [
@@ -102,10 +97,10 @@ class Cutover {
   }
 
   private async announce(change: string): Promise<void> {
-    const { report, isConfirmed } = this.options;
+    const { report, yes } = this.options;
     report(`Context: ${await contextOf(this.kubectl)}. Namespace: ${this.mover.namespace}.`);
     report(change);
-    if (!isConfirmed) await confirm();
+    if (!yes) await confirm();
   }
 
   private async move(switches: readonly ServiceSwitch[], hasMoved: boolean, signal: AbortSignal): Promise<void> {

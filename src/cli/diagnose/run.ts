@@ -1,12 +1,15 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { KeyScan } from '../../contract/evidence.js';
+import { alignColumns } from '../../contract/table.js';
 import { bytesText, percentText } from '../../contract/workload.js';
-import { UsageError } from '../shared/command.js';
+import type { diagnoseCommand } from '../commands/operations.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
+import { interruptible } from '../shared/interrupt.js';
 import { Kubectl, type RunOptions } from '../shared/kubectl.js';
-import { alignColumns, print, printError, printJson } from '../shared/print.js';
-import type { Target } from '../shared/target.js';
+import { print, printError, printJson } from '../shared/print.js';
+import { type Target, targetOf } from '../shared/target.js';
 import { colored } from '../shared/terminal.js';
 import { evaluate } from '../status/evaluate.js';
 import { observe } from '../status/observe.js';
@@ -15,15 +18,7 @@ import { podReports } from './bundle.js';
 import { type Cause, causesOf } from './causes.js';
 import { measure } from './measure.js';
 
-export interface DiagnoseOptions {
-  readonly json: boolean;
-  readonly signal: AbortSignal;
-  /** The timeout of each request, in milliseconds. */
-  readonly timeout?: number;
-  readonly scanMs?: number;
-  /** The file for the support bundle. @default - no bundle is written */
-  readonly bundle?: string;
-}
+type DiagnoseOptions = OptionsOf<typeof diagnoseCommand>;
 
 /** The default timeout is longer than that of `status`, because a busy node is a common reason to run `diagnose`. */
 const DEFAULT_TIMEOUT_MS = 15_000;
@@ -31,8 +26,12 @@ export const DEFAULT_SCAN_MS = 5000;
 const MAX_NAMED_HOSTS = 5;
 const IP_ADDRESS = /(?<= (?:at|from) )(\d+(\.\d+){3}|[\da-f]*(:[\da-f]*){2,7})/g;
 
-export async function runDiagnose(target: Target, options: DiagnoseOptions): Promise<number> {
-  const { json, signal, timeout = DEFAULT_TIMEOUT_MS, scanMs = DEFAULT_SCAN_MS, bundle } = options;
+export function run(operand: string, options: DiagnoseOptions): Promise<number> {
+  return interruptible((signal) => diagnose(targetOf(operand, options), options, signal));
+}
+
+async function diagnose(target: Target, options: DiagnoseOptions, signal: AbortSignal): Promise<number> {
+  const { json, timeout = DEFAULT_TIMEOUT_MS, scan: scanMs = DEFAULT_SCAN_MS, bundle } = options;
   if (bundle !== undefined && (existsSync(bundle) || !existsSync(dirname(bundle)))) {
     throw new UsageError(`--bundle must name a new file in an existing folder, got '${bundle}'.`);
   }

@@ -1,22 +1,39 @@
 import { basename } from 'node:path';
+import type { diffCommand } from '../commands/local.js';
 import { belowCharts, DIST, idOf, isFolder, pathOf } from '../shared/charts.js';
-import { type Call, UsageError } from '../shared/command.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
 import { writtenIds } from '../shared/dist.js';
 import { EXIT } from '../shared/exit-codes.js';
-import { clusterOf } from '../shared/in-cluster.js';
-import { Kubectl } from '../shared/kubectl.js';
+import { interruptible } from '../shared/interrupt.js';
+import { Kubectl, type KubectlProps } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { manifests } from '../synth/run.js';
+import { printResult } from '../shared/print.js';
+import { clusterOf } from '../shared/target.js';
+import { manifests } from '../synth/build.js';
 import { type Comparison, compare } from './compare.js';
+import { grouped } from './groups.js';
 import { type DiffSide, withoutNamespace } from './objects.js';
 import { fetchRunning, readWritten, sideOf } from './sides.js';
+import { comparisonMarkdown, comparisonText } from './text.js';
+
+export async function run(
+  first: string | undefined,
+  second: string | undefined,
+  options: OptionsOf<typeof diffCommand>,
+) {
+  const found = await interruptible((signal) => comparisons([first, second], clusterOf(options), signal));
+  const text = options.format === 'markdown' ? comparisonMarkdown : comparisonText;
+  printResult(options.json, { topologies: found }, grouped(found).map(text).join('\n\n'));
+  return exitStatusOf(found);
+}
 
 /** Loads the old and new versions that the arguments of `diff` select, and compares them for each topology. */
-export async function comparisons(call: Call, signal: AbortSignal): Promise<Comparison[]> {
-  const { operands } = call;
-  const [first, second] = operands;
-  const isLive = clusterOf(call) !== undefined;
-  if (isLive && second !== undefined) {
+async function comparisons(
+  [first, second]: readonly (string | undefined)[],
+  cluster: KubectlProps | undefined,
+  signal: AbortSignal,
+): Promise<Comparison[]> {
+  if (cluster && second !== undefined) {
     throw new UsageError(`--cluster compares with the running topology. Remove ${first}, and pass only ${second}.`);
   }
   if (first !== undefined && second !== undefined) {
@@ -29,19 +46,16 @@ export async function comparisons(call: Call, signal: AbortSignal): Promise<Comp
     const built = manifests(first === undefined ? [] : [first]);
     const after = new Map(built.map(({ id, objects }) => [id, objects]));
     const operand = (id: string) => built.find((each) => each.id === id)?.source ?? id;
-    return isLive
-      ? live(after, operand, call, signal)
+    return cluster
+      ? live(after, operand, cluster, signal)
       : compared(readWritten(writtenIds(DIST, folder)), after, operand);
   }
-  return comparedOperand(first as string, call, signal);
-}
-
-/** Compares one file, or a folder of manifests, with dist/ or with the cluster. */
-async function comparedOperand(operand: string, call: Call, signal: AbortSignal): Promise<Comparison[]> {
+  // The only argument is one file, or a folder of manifests.
+  const operand = first as string;
   const side = sideOf(operand);
   const file = pathOf(operand);
   const after = new Map([...side].map(([name, objects]) => [idOf({ file, name }), objects]));
-  if (call.has('--cluster')) return live(after, () => operand, call, signal);
+  if (cluster) return live(after, () => operand, cluster, signal);
   const before = withKeysOf(after, readWritten(after.size === 1 ? [...after.keys()] : undefined));
   return compared(new Map([...before].filter(([id]) => after.has(id))), after, () => operand);
 }
@@ -73,13 +87,13 @@ function compared(before: DiffSide, after: DiffSide, operand: (id: string) => st
 async function live(
   after: DiffSide,
   operand: (topology: string) => string,
-  { value }: Call,
+  { namespace, context }: KubectlProps,
   signal: AbortSignal,
 ): Promise<Comparison[]> {
   const found: Comparison[] = [];
   for (const [id, objects] of after) {
     const topology = basename(id);
-    const place = { namespace: namespaceOf(objects, value('--namespace')), context: value('--context') };
+    const place = { namespace: namespaceOf(objects, namespace), context };
     const before = (await fetchRunning(topology, new Kubectl(place), signal)).map(withoutNamespace);
     const pair = { before, after: objects.map(withoutNamespace), operand: commandOperand(operand(id), id) };
     found.push(compare({ ...pair, topology: id, isLive: true, place }));
@@ -103,7 +117,7 @@ function commandOperand(operand: string, topology: string): string {
  * Returns the exit code of `diff`: 0 if nothing changed, 3 if a change is dangerous or Kubernetes would reject it, and
  * 1 for any other change.
  */
-export function exitStatusOf(all: readonly Comparison[]): number {
+function exitStatusOf(all: readonly Comparison[]): number {
   if (all.some(({ findings }) => findings.some(({ kind }) => kind !== 'change'))) return EXIT.refused;
   return all.some(({ change }) => change !== 'none') ? EXIT.failed : EXIT.ok;
 }

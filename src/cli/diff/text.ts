@@ -1,5 +1,5 @@
-import { WIDTH } from '../help/run.js';
-import { wrapped } from '../shared/print.js';
+import { alignRow } from '../../contract/table.js';
+import { WIDTH, wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { colored } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';
@@ -28,10 +28,11 @@ export function comparisonText({ topology, change, verdict, findings, objects, m
 
 function findingLines({ kind, area, message, advice, commands = [] }: DiffFinding): string[] {
   const [first = '', ...others] = wrapped(plain(message), WIDTH - MARGIN);
-  const mark = kind === 'change' ? area.padEnd(MARGIN) : colored(KINDS[kind], kind.padEnd(MARGIN));
+  const row = (mark: string, text: string) => alignRow([mark, text], { widths: [MARGIN], gap: '' });
+  const head = kind === 'change' ? row(area, first) : row(kind, first).replace(kind, colored(KINDS[kind], kind));
   const then = advice === undefined ? [] : wrapped(`${plain(advice)}${commands.length > 0 ? ':' : ''}`, WIDTH - MARGIN);
   const below = [...others, ...then, ...commands.map((command) => `  ${asInvoked(command)}`)];
-  return [`${mark}${first}`, ...below.map((line) => `${' '.repeat(MARGIN)}${line}`)];
+  return [head, ...below.map((line) => row('', line))];
 }
 
 export function comparisonMarkdown({ topology, change, verdict, findings, objects, members }: Group): string {

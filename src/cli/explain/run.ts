@@ -3,10 +3,12 @@ import { type AnyEntries, entriesOf } from '../../constructs/schema/mappings.js'
 import { nearest } from '../../constructs/schema/nearest.js';
 import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
 import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
+import { alignColumns } from '../../contract/table.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
-import { UsageError } from '../shared/command.js';
-import { alignColumns } from '../shared/print.js';
+import type { explainCommand } from '../commands/local.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { printResult } from '../shared/print.js';
 
 /** The documentation of one key of a topology file, as `explain` shows it. */
 export interface Explanation {
@@ -20,6 +22,12 @@ export interface Explanation {
   readonly example: string;
   /** The nested keys. */
   readonly keys: readonly { readonly key: string; readonly meaning: string }[];
+}
+
+export function run(key: string | undefined, { json }: OptionsOf<typeof explainCommand>): void {
+  const explanation = key === undefined ? undefined : explain(key);
+  if (explanation) printResult(json, explanation, explanationText(explanation));
+  else printResult(json, { groups: groups() }, groupsText());
 }
 
 /**
@@ -80,13 +88,12 @@ export function explanationText({ key, meaning, type, default: byDefault, exampl
 }
 
 export function groupsText(): string {
-  const all = groups();
-  const width = Math.max(...all.flatMap(({ keys }) => keys.map(({ key }) => key.length)));
-  return all
-    .map(({ title, keys }) =>
-      [title, ...keys.map(({ key, meaning }) => `  ${key.padEnd(width)}  ${meaning}`)].join('\n'),
-    )
-    .join('\n\n');
+  const rows = groups().flatMap(({ title, keys }) => [
+    '',
+    title,
+    ...keys.map(({ key, meaning }) => ['', key, meaning]),
+  ]);
+  return alignColumns(rows).join('\n').trimStart();
 }
 
 function unknownKeyError(

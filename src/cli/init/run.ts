@@ -4,20 +4,12 @@ import { SCHEMA_FILE, schemaLine } from '../../topology-file/json-schema.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
+import type { initCommand } from '../commands/local.js';
 import { CHARTS, nearestBaseFiles } from '../shared/charts.js';
-import { wrapped } from '../shared/print.js';
-
-export interface InitOptions {
-  /**
-   * The path of the file to write, or the name of a topology. With `-`, the text is returned and no file is written.
-   * @default - the topology is named "topology"
-   */
-  readonly file?: string;
-  /** Whether to overwrite an existing file. */
-  readonly force: boolean;
-  /** The directory of this package, which contains the JSON schema. */
-  readonly home: string;
-}
+import type { OptionsOf } from '../shared/command.js';
+import { PACKAGE_DIR } from '../shared/package-dir.js';
+import { printResult, wrapped } from '../shared/print.js';
+import { asInvoked } from '../shared/suggested.js';
 
 /** The settings in a new topology file. Only those with `isEnabled` are active. The others are commented out. */
 const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly isEnabled?: true }[] = [
@@ -41,27 +33,27 @@ const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string;
 ];
 
 /**
- * Writes a new topology file.
- * @throws if the file exists and `force` is false, or its name is invalid
+ * Writes a new topology file, or prints it if `nameOrPath` is `-`.
+ * @throws if the file exists and `force` is not set, or its name is invalid
  */
-export function initialize({ file: nameOrPath = 'topology', force, home }: InitOptions): {
-  path?: string;
-  text: string;
-} {
-  if (nameOrPath === STDIN) return { text: topologyText(STDIN, home) };
-  const file = newFileOf(nameOrPath);
-  const text = topologyText(file, home);
+export function run(nameOrPath: string | undefined, { force, json }: OptionsOf<typeof initCommand>): void {
+  const file = nameOrPath === STDIN ? STDIN : newFileOf(nameOrPath ?? 'topology');
+  const text = topologyText(file, PACKAGE_DIR);
+  if (file === STDIN) {
+    printResult(json, { text }, text.trimEnd());
+    return;
+  }
   // Validate before writing, because the file name must be a valid topology name.
   parseTopology(file, text);
   writeNew(file, text, force);
-  return { path: file, text };
+  printResult(json, { file, text }, `${file} new\nNext: ${asInvoked(`cdk8s-redis-sentinel synth ${file}`)}`);
 }
 
 /**
  * Writes a file and creates its parent folders.
  * @throws if the file exists and `force` is false
  */
-export function writeNew(file: string, text: string, force: boolean): void {
+export function writeNew(file: string, text: string, force = false): void {
   mkdirSync(dirname(file), { recursive: true });
   try {
     writeFileSync(file, text, { flag: force ? 'w' : 'wx' });

@@ -3,14 +3,15 @@ import { dirname, join, resolve } from 'node:path';
 import { RELEASE_FILES, releaseDigest } from '../../constructs/kube/release-files.js';
 import { checksums, RELEASE_DIR } from '../../contract/release.js';
 import { IMAGES } from '../../contract/versions/images.js';
-import { UsageError } from '../shared/command.js';
+import type { exportProgramsCommand } from '../commands/local.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { printResult } from '../shared/print.js';
 
 /**
  * Writes the Docker build context of an image for `images.programs`. The folder is created atomically.
- * @returns the digest of the image's files, which each pod verifies at startup
  * @throws UsageError if the folder is not empty
  */
-export function writeBuildContext(folder: string, version: string): string {
+export function run({ output: folder, json }: OptionsOf<typeof exportProgramsCommand>): void {
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     throw new UsageError(`${folder} is not empty. Delete it, or choose another folder with --output.`);
   }
@@ -21,12 +22,13 @@ export function writeBuildContext(folder: string, version: string): string {
     mkdirSync(join(draft, 'programs'), { recursive: true });
     for (const [name, text] of Object.entries(RELEASE_FILES)) writeFileSync(join(draft, 'programs', name), text);
     writeFileSync(join(draft, 'SHA256SUMS'), checksums(RELEASE_FILES));
-    writeFileSync(join(draft, 'Dockerfile'), dockerfile(version));
+    writeFileSync(join(draft, 'Dockerfile'), dockerfile(VERSION));
     renameSync(draft, folder);
   } finally {
     rmSync(temporary, { recursive: true, force: true });
   }
-  return releaseDigest();
+  const text = `Wrote the programs of version ${VERSION} to ${folder}. Next: docker build -t IMAGE ${folder}`;
+  printResult(json, { folder, version: VERSION, digest: releaseDigest() }, text);
 }
 
 /**

@@ -3,9 +3,13 @@ import { configMapData } from '../../constructs/kube/program.js';
 import { RELEASE_FILES, releaseDigest } from '../../constructs/kube/release-files.js';
 import { CONFIG_DIR, PROGRAM_DIR } from '../../contract/paths.js';
 import { INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
+import type { verifyProgramsCommand } from '../commands/operations.js';
+import type { OptionsOf } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
-import type { Target } from '../shared/target.js';
+import { print, printJson } from '../shared/print.js';
+import { type Target, targetOf } from '../shared/target.js';
 
 /** The result of checking one program file against this release, or an error from reading the files. */
 export interface ProgramCheck {
@@ -25,6 +29,16 @@ const HASH_FILES = `const fs = require('node:fs');
 const hash = (path) => require('node:crypto').createHash('sha256').update(fs.readFileSync(path)).digest('hex');
 const files = (dir) => fs.readdirSync(dir).filter((name) => fs.statSync(dir + '/' + name).isFile()).map((name) => [name, hash(dir + '/' + name)]);
 console.log(JSON.stringify(process.argv.slice(1).flatMap(files)));`;
+
+export async function run(operand: string, options: OptionsOf<typeof verifyProgramsCommand>): Promise<number> {
+  const target = targetOf(operand, options);
+  const checks = await checkPrograms(target);
+  const problems = checks.flatMap(({ source, problem }) => (problem === undefined ? [] : [`${source}: ${problem}`]));
+  if (options.json) printJson({ topology: target.name, version: VERSION, verified: problems.length === 0, checks });
+  else if (problems.length === 0) print(`${target.name}: ${checks.length} files match version ${VERSION}`);
+  else print([`${target.name}: the programs do not match version ${VERSION}`, ...problems].join('\n  '));
+  return problems.length === 0 ? EXIT.ok : EXIT.failed;
+}
 
 /**
  * Checks that a topology's programs and scripts match this release. Covers the files in running pods, and the files

@@ -1,13 +1,26 @@
 import { HASHED_INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
 import { TOPOLOGY } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
+import type { pruneCommand } from '../commands/operations.js';
 import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
+import type { OptionsOf } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { isRolledOut, type KubeObject, type Pod, podSpecsIn, type Workload } from '../shared/kubernetes.js';
-import type { Target } from '../shared/target.js';
+import { printResult } from '../shared/print.js';
+import { type Target, targetOf } from '../shared/target.js';
 import { isPrunable, kubectlName, leftoversIn } from '../status/leftovers.js';
 import { findObject } from '../status/objects.js';
 import { referencesOf } from '../status/references.js';
+
+export async function run(operand: string, options: OptionsOf<typeof pruneCommand>): Promise<void> {
+  const { json, dryRun = false } = options;
+  const { deleted, inUse } = await pruneInCluster(targetOf(operand, options), dryRun);
+  const lines = [
+    ...deleted.map((name) => `${name} ${dryRun ? 'would be deleted' : 'deleted'}`),
+    ...inUse.map((name) => `${name} kept, because it is still in use`),
+  ];
+  printResult(json, { dryRun, deleted, inUse }, lines.join('\n') || 'There are no old ConfigMaps or Jobs.');
+}
 
 /**
  * Deletes the ConfigMaps and Jobs of a topology's earlier revisions, and returns their names.

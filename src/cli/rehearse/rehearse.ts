@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
+import { alignColumns, alignRow } from '../../contract/table.js';
 import type { VerificationEvent } from '../../contract/verification.js';
 import { inSeconds } from '../diff/phrases.js';
 import type { KubeObject } from '../shared/kubernetes.js';
@@ -125,7 +126,8 @@ class Scenario {
       'Sentinel password': sentinelPassword === password ? undefined : sentinelPassword,
       'logs and files': folder,
     };
-    for (const [name, value] of Object.entries(details)) if (value) this.print(`  ${name.padEnd(17)}  ${value}`);
+    const rows = Object.entries(details).flatMap(([name, value]) => (value ? [['', name, value]] : []));
+    for (const line of alignColumns(rows, { widths: [0, 17] })) this.print(line);
     this.print('The topology keeps running. Press Ctrl-C to stop it and delete its data.');
   }
 
@@ -220,6 +222,6 @@ class Scenario {
   private emit(what: string, detail: string, figures?: RehearsalFigures): void {
     const at = (performance.now() - this.begin) / 1000;
     this.event({ at: Math.round(at * 1000) / 1000, what, detail, ...figures });
-    this.print(`  +${at.toFixed(2).padStart(5)} s  ${what.padEnd(13)}  ${detail}`);
+    this.print(alignRow(['', `+${at.toFixed(2).padStart(5)} s`, what, detail], { widths: [0, 0, 13] }));
   }
 }

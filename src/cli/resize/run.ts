@@ -1,25 +1,22 @@
 import { basename } from 'node:path';
+import type { resizeCommand } from '../commands/operations.js';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf } from '../diff/topology-manifest.js';
 import { outputFolderOf } from '../shared/charts.js';
-import { confirm, contextOf } from '../shared/confirm.js';
+import type { OptionsOf } from '../shared/command.js';
+import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
+import { interruptible } from '../shared/interrupt.js';
 import { Kubectl, type KubectlResult } from '../shared/kubectl.js';
 import { gitOpsToolOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
-import { withTargetFlags } from '../shared/suggested.js';
+import { print, printJson } from '../shared/print.js';
+import { withProgress } from '../shared/progress.js';
+import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 import { claimText, planOf, type ResizeStep } from './plan.js';
 
-export interface ResizeOptions {
+interface ResizeOptions extends OptionsOf<typeof resizeCommand> {
   /** The topology's name or file, or the path of its manifests. */
   readonly operand: string;
-  readonly namespace?: string;
-  readonly context?: string;
-  /** Whether to replace the volumes instead of expanding them, for storage classes that do not support expansion. */
-  readonly newVolumes: boolean;
-  /** Whether to only validate and print the steps, without changing anything. */
-  readonly isDryRun: boolean;
-  /** Whether to skip the confirmation prompt. */
-  readonly isConfirmed: boolean;
   readonly signal: AbortSignal;
   /** Receives each line of progress output. */
   readonly line: (text: string) => void;
@@ -37,18 +34,31 @@ export interface ResizeResult {
  * Makes the volumes in the cluster match the manifests, so that Kubernetes accepts those manifests. No pod restarts.
  * @throws if a step fails or is rejected by the cluster
  */
-export async function resize(options: ResizeOptions): Promise<ResizeResult[]> {
+export async function run(operand: string, options: OptionsOf<typeof resizeCommand>): Promise<void> {
+  const { json } = options;
+  if (!options.dryRun) requireConfirmable(options);
   const done: ResizeResult[] = [];
-  for (const [id, objects] of sideOf(options.operand)) done.push(await resizeOne(basename(id), objects, options));
-  return done;
+  await interruptible((signal) =>
+    withProgress(json, async (line) => {
+      for (const [id, objects] of sideOf(operand))
+        done.push(await resize(basename(id), objects, { ...options, operand, signal, line }));
+    }),
+  );
+  if (json) printJson({ topologies: done });
+  const status = asInvoked(withTargetFlags(options, `cdk8s-redis-sentinel status ${operand} --watch`));
+  for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(replacementText(status, byHand));
 }
 
-async function resizeOne(
-  topology: string,
-  objects: readonly KubeObject[],
-  options: ResizeOptions,
-): Promise<ResizeResult> {
-  const { isDryRun, isConfirmed, newVolumes, signal, line, context } = options;
+function replacementText(status: string, commands: readonly string[]): string {
+  return `
+Run the following commands yourself, one at a time. Each deletes the volume of a server, which then copies the data from the master.
+Before each one, wait until the topology is healthy: ${status}
+  ${commands.join('\n  ')}
+Then apply the new manifests.`;
+}
+
+async function resize(topology: string, objects: readonly KubeObject[], options: ResizeOptions): Promise<ResizeResult> {
+  const { dryRun: isDryRun, yes: isConfirmed, newVolumes, signal, line, context } = options;
   const place = { namespace: namespaceOf(objects, options.namespace), context };
   const kubectl = new Kubectl(place);
   const wanted = (objects as readonly Workload[]).filter(

@@ -12,10 +12,10 @@ export interface InPlaceOptions {
    * discarded. Without `--replace`, the restore is only previewed.
    */
   readonly replace?: string;
-  readonly allowFunctions: boolean;
-  readonly skipTest: boolean;
-  readonly skipBackup: boolean;
-  readonly skipDump: boolean;
+  readonly allowFunctions?: boolean;
+  readonly skipTest?: boolean;
+  readonly skipBackup?: boolean;
+  readonly skipDump?: boolean;
 }
 
 export type InPlaceResult = PinnedSelector & { readonly running: RunningData } & (
@@ -33,7 +33,7 @@ export type InPlaceResult = PinnedSelector & { readonly running: RunningData } &
  * - the current data is backed up.
  */
 export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
-  const { replace, skipDump } = options;
+  const { replace, skipDump = false } = options;
   await jobs.cronJob(jobs.names.recovery);
   const running = await observeRunningData(jobs);
   if (replace !== undefined && replace !== running.id) {

@@ -3,15 +3,16 @@ import { parse } from 'node:path';
 import { isUtcSecond, type RestoreSelector } from '../../contract/backups/selection.js';
 import { describeReplacement } from '../../contract/replacement.js';
 import { runningId } from '../backups/incarnation.js';
+import type { restoreCommand } from '../commands/recovery.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
-import { type Call, PROGRAM, UsageError } from '../shared/command.js';
+import { type OptionsOf, PROGRAM, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
+import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { print, printJson } from '../shared/print.js';
+import { printResult } from '../shared/print.js';
 import { withProgress } from '../shared/progress.js';
 import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 import { type Target, targetOf } from '../shared/target.js';
-import { parseTimeout } from '../shared/timeout.js';
 import { observeMembers } from '../status/observe.js';
 import { checkCopyName, sourceFileOf, writeCopy } from './copy.js';
 import { restoreProp, restorePropText } from './copy-props.js';
@@ -24,56 +25,63 @@ const SELECTOR_OPTIONS = {
   time: '--time',
   beforeFlush: '--before-flush',
 } as const;
-const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup', '--skip-dump'] as const;
+/** The flags that a preview repeats in the command that it suggests. */
+const REPEATED_FLAGS = {
+  skipTest: '--skip-test',
+  skipBackup: '--skip-backup',
+  skipDump: '--skip-dump',
+  allowFunctions: '--allow-functions',
+} as const;
 
-export async function runRestore(call: Call, signal: AbortSignal): Promise<number> {
-  const { json, value, has } = call;
-  const [operand = ''] = call.operands;
-  const selector = selectorOf(call);
-  const target = targetOf(operand, value('--namespace'), value('--context'));
-  const kubectl = new Kubectl({ ...target.kubectl, timeout: parseTimeout(value('--timeout')) });
+type RestoreCommandOptions = OptionsOf<typeof restoreCommand>;
+
+export function run(operand: string, options: RestoreCommandOptions): Promise<number> {
+  return interruptible((signal) => runRestore(operand, options, signal));
+}
+
+async function runRestore(operand: string, options: RestoreCommandOptions, signal: AbortSignal): Promise<number> {
+  const { json, output, timeout, allowFunctions = false, force = false } = options;
+  const selector = selectorOf(options);
+  const target = targetOf(operand, options);
+  const kubectl = new Kubectl({ ...target.kubectl, timeout });
   const withJobs = <T>(work: (jobs: BackupJobs) => Promise<T>) =>
     withProgress(json, (report) => work(new BackupJobs(target.name, kubectl, signal, report)));
-  const allowFunctions = has('--allow-functions');
-  const output = value('--output');
   const select = () => withJobs((jobs) => pinForCopy(jobs, selector));
   if (output !== undefined && (target.serverSet || !existsSync(sourceFileOf(operand)))) {
     const { name } = parse(output);
     checkCopyName(name, target.name);
     const restore = await restoreProp(target, allowFunctions, select);
-    if (json) printJson({ name, restore });
-    else print(restorePropText(target.name, name, restore));
+    printResult(json, { name, restore }, restorePropText(target.name, name, restore));
     return EXIT.ok;
   }
   if (output !== undefined) {
-    const options = { source: operand, output, allowFunctions, force: has('--force'), kubectl: target.kubectl };
-    const written = await writeCopy(options, select);
+    const copy = { source: operand, output, allowFunctions, force, kubectl: target.kubectl };
+    const written = await writeCopy(copy, select);
     const apply = withTargetFlags(target.kubectl, 'kubectl apply -f -');
     const next = `Next: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | ${apply}`;
-    if (json) printJson(written);
-    else print([`Wrote ${written.file}.`, ...written.notes, next].join('\n'));
+    printResult(json, written, [`Wrote ${written.file}.`, ...written.notes, next].join('\n'));
     return EXIT.ok;
   }
-  const skips = { skipTest: has('--skip-test'), skipBackup: has('--skip-backup'), skipDump: has('--skip-dump') };
-  const result = await withJobs((jobs) =>
-    restoreInPlace(jobs, { selector, replace: value('--replace'), allowFunctions, ...skips }),
-  );
-  if (json) printJson(result);
-  else print(resultText(result, target, call));
+  const result = await withJobs((jobs) => restoreInPlace(jobs, { ...options, selector }));
+  printResult(json, result, resultText(result, target, options));
   return result.outcome === 'restored' ? EXIT.ok : EXIT.failed;
 }
 
-function selectorOf({ value, has }: Call): RestoreSelector {
-  const operand = Object.entries(SELECTOR_OPTIONS).filter(([, option]) => value(option) !== undefined);
-  const [first, second] = operand.map(([, option]) => option).filter((option) => option !== '--incarnation');
-  if (second) throw new UsageError(`${first} and ${second} both choose the point to restore. Give only one of them.`);
-  if (first && first !== '--backup' && !isUtcSecond(value(first) ?? '')) {
-    throw new UsageError(`${first} must be a UTC timestamp in whole seconds, such as 2026-12-22T14:03:07Z.`);
+function selectorOf(options: RestoreCommandOptions): RestoreSelector {
+  const given = flagsOf(SELECTOR_OPTIONS, options);
+  const [first, second] = given.filter(({ field }) => field !== 'incarnation');
+  if (second)
+    throw new UsageError(`${first?.flag} and ${second.flag} both choose the point to restore. Give only one of them.`);
+  if (first && first.field !== 'backup' && !isUtcSecond(first.value)) {
+    throw new UsageError(`${first.flag} must be a UTC timestamp in whole seconds, such as 2026-12-22T14:03:07Z.`);
   }
-  if (value('--incarnation') === '') throw new UsageError("--incarnation must be an ID, as listed by 'backups'.");
-  const inPlace = value('--replace') === undefined ? IN_PLACE_SWITCHES.find(has) : '--replace';
-  if (inPlace && value('--output') !== undefined) throw new UsageError(`${inPlace} cannot be used with --output.`);
-  return Object.fromEntries(operand.map(([field, option]) => [field, value(option)]));
+  return Object.fromEntries(given.map(({ field, value }) => [field, value]));
+}
+
+/** Returns the fields of `flags` that are set in `values`, each with its command-line flag and its value. */
+function flagsOf<Field extends string>(flags: Record<Field, string>, values: { [_ in NoInfer<Field>]?: unknown }) {
+  const fields = (Object.keys(flags) as Field[]).filter((field) => values[field] !== undefined);
+  return fields.map((field) => ({ field, flag: flags[field], value: String(values[field]) }));
 }
 
 /**
@@ -88,17 +96,14 @@ async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<
   return choice.selector;
 }
 
-function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: Call): string {
+function resultText(result: InPlaceResult, { name, kubectl }: Target, options: RestoreCommandOptions): string {
   if (result.outcome === 'restored') {
     const { message, previousData } = result;
     const backup = previousData && `The replaced data is in the backup ${previousData}.`;
     return [message, backup, result.running.siteEffect].filter(Boolean).join('\n');
   }
-  const pinned = Object.entries(SELECTOR_OPTIONS).flatMap(([field, option]) => {
-    const pin = result.selector[field as keyof typeof SELECTOR_OPTIONS];
-    return pin === undefined ? [] : [option, pin];
-  });
-  const switches = [...IN_PLACE_SWITCHES, '--allow-functions' as const].filter(has);
+  const pinned = flagsOf(SELECTOR_OPTIONS, result.selector).flatMap(({ flag, value }) => [flag, value]);
+  const switches = flagsOf(REPEATED_FLAGS, options).map(({ flag }) => flag);
   const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running.id].join(' ');
   return [
     `This would restore ${result.description}.`,

@@ -1,15 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PasswordTest } from '../../contract/connection-test.js';
+import type { revokeCommand } from '../commands/operations.js';
 import { findMaster, observeRunning, runInAgent } from '../shared/agents.js';
-import { UsageError } from '../shared/command.js';
-import { confirm, contextOf } from '../shared/confirm.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { isRolledOut, type Pod, type Workload } from '../shared/kubernetes.js';
-import type { Target } from '../shared/target.js';
+import { printResult } from '../shared/print.js';
+import { withProgress } from '../shared/progress.js';
+import { type Target, targetOf } from '../shared/target.js';
 import { membersOf } from '../status/observe.js';
 import { isReady } from '../status/pod-problem.js';
 
+/** A kubelet needs up to two minutes to update a mounted Secret, and a large server needs minutes to load its data. */
+const DEFAULT_TIMEOUT_MS = 600_000;
 const POLL_MS = 3000;
 
 export interface RevokeOptions {
@@ -21,6 +26,16 @@ export interface RevokeOptions {
 }
 
 type TestedPod = PasswordTest & Pod['metadata'];
+
+export async function run(operand: string, options: OptionsOf<typeof revokeCommand>): Promise<void> {
+  const { json, timeout = DEFAULT_TIMEOUT_MS, yes: isConfirmed = false } = options;
+  requireConfirmable(options);
+  const target = targetOf(operand, options);
+  const request = { password: await readPassword(options.passwordFile), timeout, isConfirmed };
+  const result = await withProgress(json, (report) => revokeInCluster(target, { ...request, report }));
+  const note = result.replaced.length === 0 ? ' No pod accepted it, so none was replaced.' : '';
+  printResult(json, result, `Every server and Sentinel refuses the password: ${result.refusedBy.join(', ')}.${note}`);
+}
 
 /** Reads a password from a file. A final line break is ignored. */
 export async function readPassword(file: string): Promise<string> {

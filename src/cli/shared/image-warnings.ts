@@ -2,6 +2,7 @@ import { LAST_CHECKED } from '../../contract/versions/advisories.js';
 import { outdatedImages } from '../../contract/versions/outdated.js';
 import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import type { ManifestFile } from './manifests.js';
+import { printError } from './print.js';
 
 /**
  * Returns one warning for each image in the manifests that is outdated on the date `today`. The same manifests can
@@ -29,4 +30,12 @@ function imagesOf(object: KubeObject): string[] {
 /** The current UTC date as YYYY-MM-DD. `SOURCE_DATE_EPOCH` overrides it, for reproducible builds. */
 export function today({ SOURCE_DATE_EPOCH: epoch } = process.env): string {
   return new Date(epoch ? Number(epoch) * 1000 : Date.now()).toISOString().slice(0, 10);
+}
+
+/** Prints the warnings about the topologies' settings and images on standard error. */
+export function printWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects' | 'warnings'>[]): void {
+  for (const { source, warnings } of manifests) {
+    for (const warning of warnings) printError(`warning: ${source}: ${warning}`);
+  }
+  for (const warning of imageWarnings(manifests, today())) printError(warning);
 }

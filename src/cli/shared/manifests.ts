@@ -49,10 +49,3 @@ function topologyObjects(props: NamedProps): readonly KubeObject[] {
   new RedisSentinel(chart, 'topology', props);
   return chart.toJson();
 }
-
-/** Writes the warnings about the topologies' settings to standard error. */
-export function printWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'warnings'>[]): void {
-  for (const { source, warnings } of manifests) {
-    for (const warning of warnings) process.stderr.write(`warning: ${source}: ${warning}\n`);
-  }
-}

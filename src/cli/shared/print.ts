@@ -30,6 +30,15 @@ export function printJson(value: unknown): void {
   print(JSON.stringify(value, undefined, 2));
 }
 
+/** Prints a command's result: `data` with `--json`, and `text` otherwise. */
+export function printResult(json: boolean | undefined, data: unknown, text: string): void {
+  if (json) printJson(data);
+  else print(text);
+}
+
+/** The line width of wrapped output, in characters. */
+export const WIDTH = 100;
+
 /** Breaks a text into lines of at most `width` characters. All lines but the first start with `indent`. */
 export function wrapped(text: string, width: number, indent = ''): string[] {
   const lines: string[] = [];
@@ -43,16 +52,4 @@ export function wrapped(text: string, width: number, indent = ''): string[] {
     }
   }
   return [...lines, line];
-}
-
-/** Pads the cells so that the columns line up, and returns one line per row. */
-export function alignColumns(rows: readonly (readonly string[])[]): string[] {
-  const [header = []] = rows;
-  const widths = header.map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
 }

@@ -1,4 +1,4 @@
-import { print, printBytes } from './print.js';
+import { print, printBytes, printJson } from './print.js';
 import { onTerminal, printable } from './terminal.js';
 
 /** Moves the cursor to the start of the line and erases the line. */
@@ -17,10 +17,21 @@ export interface ProgressOptions {
  * line.
  * @param json if true, no progress is printed, because standard output is reserved for the JSON result
  */
-export async function withProgress<T>(json: boolean, work: (report: (line: string) => void) => Promise<T>): Promise<T> {
+export async function withProgress<T>(
+  json: boolean | undefined,
+  work: (report: (line: string) => void) => Promise<T>,
+): Promise<T> {
   if (json) return work(() => {});
   const progress = new Progress();
   return work(progress.print).finally(() => progress.end());
+}
+
+/** Runs a command whose only result is its progress. With `json`, all progress lines are printed together at the end. */
+export async function withSteps(json: boolean | undefined, work: (report: (line: string) => void) => Promise<void>) {
+  if (!json) return withProgress(json, work);
+  const steps: string[] = [];
+  await work((step) => steps.push(step));
+  printJson({ done: true, steps });
 }
 
 /**

@@ -25,7 +25,7 @@ export interface Target {
  * @throws TopologyFileError if the file is invalid, or UsageError if the name is ambiguous or `--namespace` conflicts
  *   with the namespace in the file
  */
-export function targetOf(operand: string, namespace: string | undefined, context: string | undefined): Target {
+export function targetOf(operand: string, { namespace, context }: KubectlProps): Target {
   if (isName(operand)) {
     const name = basename(operand);
     const kubectl = { namespace: namespace ?? namespaceOfTopology(operand), context };
@@ -39,4 +39,18 @@ export function targetOf(operand: string, namespace: string | undefined, context
   }
   const kubectl = { namespace: namespace ?? own.namespace, context };
   return { name: own.name, kubectl, outputFolder: outputFolderOf(own.name, operand), props, serverSet };
+}
+
+/**
+ * Returns the kubectl context and namespace if `--cluster` is given, and undefined otherwise.
+ * @throws UsageError if `--namespace` or `--context` is given without `--cluster`
+ */
+export function clusterOf({
+  cluster,
+  namespace,
+  context,
+}: KubectlProps & { cluster?: boolean }): KubectlProps | undefined {
+  if (cluster) return { namespace, context };
+  if (namespace === undefined && context === undefined) return undefined;
+  throw new UsageError('--namespace and --context require --cluster. Add --cluster, or remove them.');
 }

@@ -28,9 +28,7 @@ export interface TopologyInput {
  * @throws TopologyFileError, UsageError, or kubectl's error
  */
 export async function resolveTopology(operand: string, cluster?: KubectlProps): Promise<TopologyInput> {
-  const serverSet = cluster
-    ? (await runningObjects(targetOf(operand, cluster.namespace, cluster.context))).serverSet
-    : serverSetAt(operand);
+  const serverSet = cluster ? (await runningObjects(targetOf(operand, cluster))).serverSet : serverSetAt(operand);
   if (serverSet) return summarized(serverSet);
   const file = isName(operand) ? fileOfTopology(operand) : operand;
   const { settings } = loadTopology(file);

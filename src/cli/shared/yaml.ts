@@ -1,4 +1,5 @@
 import { type ScalarTag, stringify } from 'yaml';
+import { printBytes, printJson } from './print.js';
 
 /**
  * Matches strings such as `0o17` and `9e_1`, so that they get quoted. YAML 1.1 reads them as strings, but the Go parser
@@ -20,4 +21,10 @@ export function encode(objects: readonly unknown[]): Buffer {
     stringify(object, { version: '1.1', compat: [GO_NUMBER], lineWidth: 0, aliasDuplicateObjects: false }),
   );
   return Buffer.from(documents.join('---\n'));
+}
+
+/** Prints Kubernetes objects as a YAML stream or, with `--json`, as a `List`. */
+export function printObjects(json: boolean | undefined, items: readonly unknown[]): void {
+  if (json) printJson({ apiVersion: 'v1', kind: 'List', items });
+  else printBytes(encode(items));
 }

@@ -2,21 +2,24 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { nearest } from '../../constructs/schema/nearest.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { NamedFault } from '../../simulator/scenarios/catalogue/fault.js';
 import { CATALOGUE, FAULT_NAMES, findFault } from '../../simulator/scenarios/catalogue.js';
+import { alignColumns } from '../../contract/table.js';
 import type { JobProgress, SimulationJob } from '../../simulator/scenarios/job.js';
 import type { ClusterSize } from '../../simulator/scenarios/placement.js';
 import type { Shape } from '../../simulator/scenarios/shape.js';
 import type { UrlState } from '../../simulator/scenarios/url-state.js';
 import { parseSeeds } from '../../simulator/seeds.js';
 import { parseTopology } from '../../topology-file/load.js';
-import { suggest } from '../shared/arguments.js';
+import type { simulateCommand } from '../commands/local.js';
 import { isName, pathOf } from '../shared/charts.js';
-import { type Call, UsageError } from '../shared/command.js';
-import { clusterOf } from '../shared/in-cluster.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
-import { alignColumns, print, printJson } from '../shared/print.js';
+import { PACKAGE_DIR } from '../shared/package-dir.js';
+import { printResult } from '../shared/print.js';
+import { clusterOf } from '../shared/target.js';
 import { onTerminal, progressLine } from '../shared/terminal.js';
 import { resolveTopology, type TopologyInput } from '../shared/topology-input.js';
 
@@ -38,29 +41,30 @@ const PROFILES = ['strict', 'durable', 'default', 'cache'];
 /** A topology to simulate. `text` is undefined if the user named a profile instead of a file. */
 type Simulated = Pick<TopologyInput, 'settings'> & Partial<Pick<TopologyInput, 'text'>>;
 
-export async function runSimulation(call: Call): Promise<void> {
-  if (call.has('--list')) {
-    listFaults(call.json);
+type SimulateOptions = OptionsOf<typeof simulateCommand>;
+
+export async function run(operand: string | undefined, options: SimulateOptions): Promise<void> {
+  if (options.list) {
+    listFaults(options.json);
     return;
   }
   // The simulator is a separate bundle, which is loaded only for this command.
   const simulator = await import('../../simulator/scenarios/simulate.js');
   const { rowsAsData, shapeOf, simulate, tableText, timelineText } = simulator;
-  const [operand] = call.operands;
   if (operand === undefined)
     throw new UsageError(
       'simulate needs a topology. Pass a file, or one of the profiles strict, durable, default and cache.',
     );
-  const first = await topologyOf(operand, clusterOf(call));
-  const compared = await Promise.all(list(call.value('--compare')).map((name) => topologyOf(name)));
-  const job = readJob(call, [first, ...compared], shapeOf);
-  if (call.has('--open')) {
+  const first = await topologyOf(operand, clusterOf(options));
+  const compared = await Promise.all(list(options.compare).map((name) => topologyOf(name)));
+  const job = readJob(options, [first, ...compared], shapeOf);
+  if (options.open) {
     const [fault] = job.faults;
-    const seed = atLeastOne(call, '--explain') ?? job.seeds.first;
-    await showPage(simulator.urlStateOfRun(pageOf(call, job, first), fault as string, seed), call.json);
+    const seed = options.explain ?? job.seeds.first;
+    showPage(simulator.urlStateOfRun(pageOf(options, job, first), fault as string, seed), options.json);
     return;
   }
-  const seed = atLeastOne(call, '--explain');
+  const seed = options.explain;
   if (seed !== undefined) {
     const [shape, ...others] = job.shapes;
     const [fault, ...more] = job.faults;
@@ -70,40 +74,37 @@ export async function runSimulation(call: Call): Promise<void> {
       );
     }
     const text = timelineText({ shape, fault, load: job.load }, seed);
-    if (call.json) printJson({ seed, fault, lines: text.split('\n') });
-    else print(text);
+    printResult(options.json, { seed, fault, lines: text.split('\n') }, text);
     return;
   }
   const bar = progressLine();
   const rows = await simulate(job, ({ done, of }: JobProgress) => bar.show(`${done} of ${of} runs`));
   bar.clear();
-  if (call.json) printJson(rowsAsData(job, rows));
-  else print(tableText(job, rows));
+  printResult(options.json, rowsAsData(job, rows), tableText(job, rows));
 }
 
 /** Converts the command-line options to the equivalent settings of the simulator's web page. */
-function pageOf(call: Call, { shapes: [shape], load }: SimulationJob, { text }: Simulated): Partial<UrlState> {
+function pageOf(
+  options: SimulateOptions,
+  { shapes: [shape], load }: SimulationJob,
+  { text }: Simulated,
+): Partial<UrlState> {
   return {
     profile: shape?.profile,
     ...(text && { yaml: text() }),
     rate: load.rate,
     confirmed: load.confirmed,
-    nodes: atLeastOne(call, '--nodes'),
-    zones: atLeastOne(call, '--zones'),
+    nodes: options.nodes,
+    zones: options.zones,
   };
 }
 
 /** Prints the URL of the simulator's web page and, on a terminal, opens it in a browser. */
-async function showPage(hash: string, json: boolean): Promise<void> {
-  const { PACKAGE_DIR } = await import('../shared/package-dir.js');
+function showPage(hash: string, json?: boolean): void {
   const url = `${pathToFileURL(join(PACKAGE_DIR, 'build/web/index.html')).href}#${hash}`;
-  if (json) {
-    printJson({ url });
-    return;
-  }
-  print(url);
+  printResult(json, { url }, url);
   const opener = { darwin: 'open', linux: 'xdg-open' }[process.platform as string];
-  if (!opener || !onTerminal()) return;
+  if (json || !opener || !onTerminal()) return;
   const child = spawn(opener, [url], { detached: true, stdio: 'ignore' });
   // If no browser can be started, the user still has the printed URL.
   child.on('error', () => {});
@@ -111,13 +112,13 @@ async function showPage(hash: string, json: boolean): Promise<void> {
 }
 
 function readJob(
-  call: Call,
+  options: SimulateOptions,
   topologies: readonly Simulated[],
   shapeOf: (settings: TopologySettings, clusterSize: ClusterSize) => Shape,
 ): SimulationJob {
-  const clusterSize = { nodes: atLeastOne(call, '--nodes'), zones: atLeastOne(call, '--zones') };
+  const clusterSize = { nodes: options.nodes, zones: options.zones };
   const shapes = topologies.map(({ settings }) => shapeOf(settings, clusterSize));
-  const requested = call.values('--fault').flatMap((value) => list(value));
+  const requested = options.fault?.flatMap(list) ?? [];
   const faults = (requested.length > 0 ? requested : DEFAULT_FAULTS).flatMap(faultsNamed);
   const withoutAof = shapes.find(({ fsync }) => fsync === 'none');
   const inapplicable = withoutAof ? faults.filter(({ persistent }) => persistent) : [];
@@ -129,8 +130,8 @@ function readJob(
   return {
     shapes,
     faults: [...new Set(faults.filter((fault) => !inapplicable.includes(fault)).map(({ name }) => name))],
-    seeds: readSeeds(call.value('--seeds')),
-    load: { rate: readRate(call.value('--load')), confirmed: call.has('--write-confirmed') },
+    seeds: readSeeds(options.seeds),
+    load: { rate: readRate(options.load), confirmed: options.writeConfirmed === true },
   };
 }
 
@@ -151,17 +152,13 @@ function faultsNamed(name: string): readonly NamedFault[] {
   throw new UsageError(`there is no fault '${name}'${suggest(name, FAULT_NAMES) || '.'} Use one of: ${names}.`);
 }
 
-function listFaults(json: boolean): void {
+function listFaults(json?: boolean): void {
   const faults = CATALOGUE.map(({ name, also = [], does }) => ({ name, also, does }));
-  if (json) {
-    printJson({ faults });
-    return;
-  }
   const rows = faults.flatMap(({ name, also, does }) => [
     [name, does],
     ...(also.length > 0 ? [['', `also called ${also.join(', ')}`]] : []),
   ]);
-  print(alignColumns(rows).join('\n'));
+  printResult(json, { faults }, alignColumns(rows).join('\n'));
 }
 
 function list(value: string | undefined): string[] {
@@ -185,9 +182,8 @@ function readRate(value: string | undefined): number {
   throw new UsageError(`--load must be a write rate from 1/s to ${MAX_RATE}/s, got '${value}'`);
 }
 
-function atLeastOne(call: Call, name: '--nodes' | '--zones' | '--explain'): number | undefined {
-  const value = call.value(name);
-  if (value === undefined) return undefined;
-  if (/^\d{1,9}$/.test(value) && Number(value) >= 1) return Number(value);
-  throw new UsageError(`${name} must be a whole number of at least 1, got '${value}'`);
+/** Returns `, did you mean '…'?` if a known word is close to the typed one, and otherwise an empty string. */
+function suggest(typed: string, known: readonly string[]): string {
+  const suggestion = nearest(typed, known);
+  return suggestion ? `, did you mean '${suggestion}'?` : '';
 }

@@ -1,8 +1,9 @@
 import { ANY_TOPOLOGY, COMPONENT, topologyOf } from '../../contract/labels.js';
+import { alignColumns } from '../../contract/table.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { inParallel } from '../shared/in-parallel.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { alignColumns, print, printJson } from '../shared/print.js';
+import { print, printJson } from '../shared/print.js';
 import { evaluate } from './evaluate.js';
 import type { Evaluation } from './evaluation.js';
 import { observe } from './observe.js';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { print, printBytes, printJson } from '../shared/print.js';
+import { print, printBytes, printResult } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
 import { CLEAR, onTerminal, printable } from '../shared/terminal.js';
 import { evaluate } from './evaluate.js';
@@ -26,8 +26,7 @@ const WATCH_INTERVAL_MS = 2000;
 
 export async function showStatus(target: Target, { json, ...options }: ShowOptions): Promise<number> {
   const evaluation = evaluate(await observe(target, new Kubectl(target.kubectl), options));
-  if (json) printJson(evaluation);
-  else print(evaluationText(evaluation));
+  printResult(json, evaluation, evaluationText(evaluation));
   return EXIT_CODES[evaluation.verdict];
 }
 

@@ -1,5 +1,5 @@
+import { alignColumns } from '../../contract/table.js';
 import { memoryText, percentText } from '../../contract/workload.js';
-import { alignColumns } from '../shared/print.js';
 import { colored } from '../shared/terminal.js';
 import type {
   Evaluation,

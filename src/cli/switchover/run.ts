@@ -1,7 +1,11 @@
 import type { SwitchoverResult } from '../../contract/switchover.js';
+import type { switchoverCommand } from '../commands/operations.js';
 import { findMaster, findPod, observeRunning, ordinalOf, runInAgent } from '../shared/agents.js';
+import type { OptionsOf } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
-import type { Target } from '../shared/target.js';
+import { print, printJson } from '../shared/print.js';
+import { withProgress } from '../shared/progress.js';
+import { type Target, targetOf } from '../shared/target.js';
 
 /** The timeout for the switchover command. It exceeds the agent's own timeout, so that the agent's error is shown. */
 const SWITCHOVER_TIMEOUT_MS = 60_000;
@@ -13,15 +17,21 @@ export interface SwitchoverSummary {
   readonly writesPausedMs: number;
 }
 
+export async function run(operand: string, options: OptionsOf<typeof switchoverCommand>): Promise<void> {
+  const { json, to } = options;
+  const result = await withProgress(json, () => switchOver(targetOf(operand, options), to));
+  const { from, master, writesPausedMs } = result;
+  if (json) printJson(result);
+  else if (from === master) print(`${master} is already the master.`);
+  else print(`${master} is now the master, instead of ${from}. Writes were paused for ${writesPausedMs} ms.`);
+}
+
 /**
  * Asks the master's agent for a switchover, and waits until the Sentinels report the new master.
  * @param to the name or ordinal of the pod to promote
  * @throws Error if the switchover was refused or aborted, or if its result is unknown
  */
-export async function runSwitchover(
-  { name, kubectl: kubectlProps }: Target,
-  to: string | undefined,
-): Promise<SwitchoverSummary> {
+async function switchOver({ name, kubectl: kubectlProps }: Target, to: string | undefined): Promise<SwitchoverSummary> {
   const kubectl = new Kubectl(kubectlProps);
   const pods = await observeRunning(name, kubectl);
   const servers = pods.filter(({ component }) => component === 'server');

@@ -1,74 +1,77 @@
-import { type LoadedTopology, loadTopologies } from '../../topology-file/load.js';
-import { formatLocation, type Problem, TopologyFileError } from '../../topology-file/problem.js';
-import { filesOf, findSources, idOf } from '../shared/charts.js';
-import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
+import { dirname, join, resolve } from 'node:path';
+import type { synthCommand } from '../commands/local.js';
+import { readManifestTexts } from '../diff/reviewed.js';
+import { CHARTS, DIST } from '../shared/charts.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { printWarnings } from '../shared/image-warnings.js';
+import type { ManifestFile } from '../shared/manifests.js';
+import { printResult } from '../shared/print.js';
+import { colored } from '../shared/terminal.js';
+import { printObjects } from '../shared/yaml.js';
+import { manifests } from './build.js';
+import type { Format } from './forms/formats.js';
+import { outputFormatOf } from './forms/index.js';
+import { isCdk8sStream, writeFolders, writeStream } from './write.js';
 
-/**
- * Validates topologies and builds their manifests, without writing anything. Both `synth` and `validate` use this.
- * @param operands Files, folders or names of topologies. If empty, all topologies in charts/.
- * @throws TopologyFileError if any file is invalid. The error lists all problems in all files.
- */
-export function manifests(operands: readonly string[]): ManifestFile[] {
-  return manifestsOf(operands.length === 0 ? findSources() : filesOf(operands));
+/** The warning that is printed when the manifests of a topology with volumes are removed. */
+function removalWarning(name: string, path: string): string {
+  return `${colored('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} was removed. A GitOps tool that prunes (Argo CD, Flux) will delete the servers of '${name}', which have persistent data.
+  To keep them, restore the file and run synth again.`;
 }
 
-/**
- * Builds the manifests of topology files, and checks them for conflicts with each other and with `charts`.
- * @param charts the manifests of TypeScript charts, which are appended to the result
- */
-export function manifestsOf(files: readonly string[], charts: readonly ManifestFile[] = []): ManifestFile[] {
-  const topologies = loadTopologies(files);
-  const conflicts = findFolderConflicts(topologies);
-  if (conflicts.length > 0) throw new TopologyFileError(conflicts);
-  const built = [...topologies.map(topologyManifest), ...charts];
-  const problems = findCollisions(built);
-  for (const { id, source } of charts) {
-    const overlaps = (other: string) => `${other}/`.startsWith(`${id}/`) || id.startsWith(`${other}/`);
-    const other = built.find((one) => one.source !== source && overlaps(one.id));
-    if (other)
-      problems.push({ file: source, message: `${other.source} has the same output folder. Rename one of the files.` });
+const CHANGE_COLORS = { new: 'green', changed: 'yellow', unchanged: 'dim', removed: 'red' } as const;
+
+export async function run(files: readonly string[], options: OptionsOf<typeof synthCommand>): Promise<void> {
+  const { stdout: toStdout, format = 'plain', split, json } = options;
+  if (toStdout && (format !== 'plain' || split)) {
+    const what = split ? '--split' : `--format ${format}`;
+    throw new UsageError(
+      `${what} writes several files, so it cannot be combined with --stdout. Use --output FOLDER instead.`,
+    );
   }
-  if (problems.length > 0) throw new TopologyFileError(problems);
-  return built;
+  const built = manifests(files);
+  const objects = built.flatMap((manifest) => manifest.objects);
+  if (toStdout) printObjects(json, objects);
+  else await writeManifests(built, { ...options, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
+  printWarnings(built);
 }
 
-/** Reports topologies whose manifests would go into the same folder, or into a folder that holds other topologies. */
-function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
-  const ids = topologies.map(idOf);
-  return topologies.flatMap((topology, index) => {
-    const id = ids[index] as string;
-    const first = topologies[ids.indexOf(id)] as LoadedTopology;
-    const nested = ids.find((other) => other.startsWith(`${id}/`));
-    if (first === topology && nested === undefined) return [];
-    const fix = first.props.namespace === topology.props.namespace ? '' : ', or move it into a subfolder of charts/';
-    const message =
-      first === topology
-        ? `'name' is '${topology.name}', but a folder with that name already contains the topology ${nested}. Rename the topology or the folder.`
-        : `'name' is '${topology.name}' both here and in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
-    return [{ file: topology.file, position: topology.namePosition, message }];
-  });
+interface WriteRequest {
+  /** Whether to remove the output of all other topologies. */
+  readonly prune: boolean;
+  /** @default - the folder that `cdk8s synth` asks for, or else dist/ */
+  readonly output?: string;
+  readonly format?: Format;
+  readonly split?: boolean;
+  readonly json?: boolean;
 }
 
-/**
- * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the
- * other. For example, topologies named `x` and `x-sentinel` can both generate a StatefulSet `x-sentinel`.
- *
- * Topologies in different top-level subfolders of charts/ are not compared, because they may be for different clusters.
- */
-function findCollisions(built: readonly ManifestFile[]): Problem[] {
-  const owners = new Map<string, ManifestFile>();
-  return built.flatMap((manifest) => {
-    const problems = new Map<ManifestFile, Problem>();
-    const environment = manifest.id.slice(0, manifest.id.indexOf('/') + 1);
-    for (const { kind, metadata } of manifest.objects) {
-      const place = metadata.namespace ? `in namespace ${metadata.namespace}` : 'in the same namespace';
-      const object = `${kind} ${metadata.name} ${place}`;
-      const owner = owners.get(environment + object) ?? manifest;
-      owners.set(environment + object, owner);
-      if (owner === manifest || problems.has(owner)) continue;
-      const message = `'${manifest.name}' and '${owner.name}' (in ${owner.source}) both create the ${object}. Change the name or namespace of one of them.`;
-      problems.set(owner, { file: manifest.source, message });
-    }
-    return [...problems.values()];
-  });
+/** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
+export async function writeManifests(built: readonly ManifestFile[], request: WriteRequest): Promise<void> {
+  const { prune, output = process.env.CDK8S_OUTDIR || DIST, format = 'plain', split = false, json } = request;
+  if (isCdk8sStream(output)) return writeStream(output, built);
+  const outputFormat = outputFormatOf(format, split, VERSION);
+  const before = built.map(({ id }) => readManifestTexts(join(output, id)));
+  const folders = built.map((manifest) => ({
+    name: manifest.id,
+    source: manifest.source,
+    files: outputFormat(manifest).map(({ path, bytes }) => ({ path: join(dirname(manifest.id), path), bytes })),
+  }));
+  const written = writeFolders(folders, { output, prune });
+  printResult(
+    json,
+    { files: written },
+    written.map(({ path, change }) => `${path} ${colored(CHANGE_COLORS[change], change)}`).join('\n'),
+  );
+  for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(removalWarning(name, path));
+  for (const [index, manifest] of built.entries()) {
+    const folder = written[index];
+    if (folder?.change !== 'changed') continue;
+    // Load the rules of `diff` only now, because most runs change nothing and do not need them.
+    const { warnings } = await import('../diff/warnings.js');
+    const found = warnings(before[index] ?? [], manifest);
+    if (found.length === 0) continue;
+    const note = `These warnings compare with the previous ${folder.path}. Ignore them if the topology is not deployed yet.`;
+    process.stderr.write(`${[...found, note].join('\n')}\n`);
+  }
 }

@@ -1,18 +1,22 @@
 import { INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
 import { topologyOf } from '../../contract/labels.js';
 import { type Problem, TopologyFileError } from '../../topology-file/problem.js';
+import type { validateCommand } from '../commands/local.js';
 import { isServerSet } from '../diff/objects.js';
-import { UsageError } from '../shared/command.js';
+import { type OptionsOf, UsageError } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { printWarnings } from '../shared/image-warnings.js';
 import type { KubectlProps } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { manifestsAt, noTopologyIn } from '../shared/manifest-input.js';
 import type { ManifestFile } from '../shared/manifests.js';
+import { printJson, printResult } from '../shared/print.js';
 import { readSummary, runningObjects } from '../shared/summary.js';
-import { targetOf } from '../shared/target.js';
+import { clusterOf, targetOf } from '../shared/target.js';
 import { summarized } from '../shared/topology-input.js';
 import { findObject } from '../status/objects.js';
 import { referencesOf, templateOf } from '../status/references.js';
-import { manifests } from '../synth/run.js';
+import { manifests } from '../synth/build.js';
 
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
@@ -21,6 +25,25 @@ type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
  * they are not listed in the topology's inventory annotation.
  */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
+
+export async function run(operands: readonly string[], options: OptionsOf<typeof validateCommand>): Promise<number> {
+  const { json } = options;
+  try {
+    const built = await validated(operands, clusterOf(options));
+    printWarnings(built);
+    const topologies = built.map(({ name, source }) => ({ name, file: source }));
+    printResult(
+      json,
+      { valid: true, topologies, problems: [] },
+      topologies.map(({ name, file }) => `${file}: '${name}' is valid`).join('\n'),
+    );
+    return EXIT.ok;
+  } catch (error) {
+    if (!json || !(error instanceof TopologyFileError)) throw error;
+    printJson({ valid: false, topologies: [], problems: error.problems });
+    return EXIT.failed;
+  }
+}
 
 /**
  * Validates topology files, manifests or running topologies.
@@ -49,8 +72,8 @@ export async function validated(operands: readonly string[], cluster?: KubectlPr
   ];
 }
 
-async function validateRunning(operand: string, { namespace, context }: KubectlProps): Promise<Validated> {
-  const target = targetOf(operand, namespace, context);
+async function validateRunning(operand: string, cluster: KubectlProps): Promise<Validated> {
+  const target = targetOf(operand, cluster);
   const { objects, serverSet } = await runningObjects(target, 'statefulsets,deployments');
   return validateSummary(`namespace ${serverSet.metadata.namespace}`, serverSet, objects);
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job } from 'kubernetes-types/batch/v1.js';
 import { RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import type { VerificationEvent, VerificationReport } from '../../contract/verification.js';
+import { checkLine, type VerificationEvent, type VerificationReport } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import { describePodProblem, podProblem } from '../status/pod-problem.js';
@@ -32,7 +32,7 @@ export class JobLogFollower {
       const state = await this.readState();
       signal.throwIfAborted();
       if (state.phase === 'waiting') {
-        if (this.waitingFor !== state.why) line(`wait  pod            ${state.why}`);
+        if (this.waitingFor !== state.why) line(checkLine('wait', 'pod', state.why));
         this.waitingFor = state.why;
       } else {
         const report = state.pod === undefined ? undefined : await this.readReport(state.pod);

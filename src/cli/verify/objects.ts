@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CheckReport } from '../../contract/verification.js';
+import { type CheckReport, checkLine } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
@@ -38,13 +38,13 @@ export async function checkObjects(
     const problems = findings.filter(({ kind }) => kind !== 'warning');
     const milliseconds = Date.now() - began;
     if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
-      for (const { kind, message } of findings) if (kind === 'warning') line(`warn  objects        ${message}`);
+      for (const { kind, message } of findings) if (kind === 'warning') line(checkLine('warn', 'objects', message));
       return withTarget(problems, target).map(({ kind, message, fix }) => {
         const verdict = kind === 'unknown' ? 'unknown' : 'unhealthy';
         return { name: 'objects', verdict, milliseconds, found: message, fix };
       });
     }
-    if (waitingFor !== problems[0]?.message) line(`wait  objects        ${problems[0]?.message}`);
+    if (waitingFor !== problems[0]?.message) line(checkLine('wait', 'objects', `${problems[0]?.message}`));
     waitingFor = problems[0]?.message;
     await sleep(OBJECT_POLL_MS, undefined, { signal });
   }

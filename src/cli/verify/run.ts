@@ -1,9 +1,16 @@
 import { COMPONENT, RUN_LABEL } from '../../contract/labels.js';
-import type { CheckReport, VerificationReport } from '../../contract/verification.js';
+import { type CheckReport, checkLine, type VerificationReport } from '../../contract/verification.js';
+import type { verifyCommand } from '../commands/operations.js';
+import { counted } from '../diff/phrases.js';
+import type { OptionsOf } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
+import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import type { Target } from '../shared/target.js';
+import { print, printJson } from '../shared/print.js';
+import { withProgress } from '../shared/progress.js';
+import { type Target, targetOf } from '../shared/target.js';
+import { colored } from '../shared/terminal.js';
 import { kubectlName, leftoversIn } from '../status/leftovers.js';
 import { JobLogFollower } from './follow.js';
 import { anotherRun, readyTimeoutOf, type Verification, verificationOf, withReadyTimeout } from './job.js';
@@ -29,6 +36,25 @@ export interface VerifyResult {
   readonly why?: string;
 }
 
+export async function run(operand: string, options: OptionsOf<typeof verifyCommand>): Promise<number> {
+  const { json, keep = false, timeout } = options;
+  const target = targetOf(operand, options);
+  const { exitCode, report, why, job } = await interruptible((signal) =>
+    withProgress(json, (line) => verifyInCluster(target, { signal, keep, line, timeout })),
+  );
+  if (json) {
+    printJson(report ?? { verdict: 'unknown', exitCode, job, error: { message: why } });
+  } else if (report) {
+    const color = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const;
+    const { topology, verdict, checks, milliseconds } = report;
+    const seconds = (milliseconds / 1000).toFixed(1);
+    print(`${topology}: ${colored(color[verdict], verdict)}, ${counted(checks.length, 'check')} in ${seconds} s`);
+  } else {
+    print(`${target.name}: health unknown: ${why}`);
+  }
+  return exitCode;
+}
+
 /**
  * Checks the topology's objects, then creates the verification Job and follows its log. The Job is deleted afterwards,
  * even after Ctrl-C.
@@ -40,7 +66,7 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
   const timeout = options.timeout ?? readyTimeoutOf(job);
   const startedAt = new Date();
   const failed = await checkObjects(target, kubectl, { ...options, timeout, planned: [job, ...needs] });
-  for (const { found, fix } of failed) options.line(`FAIL  objects        ${found}\n      to fix: ${fix}`);
+  for (const { found, fix } of failed) options.line(checkLine('FAIL', 'objects', `${found}\n      to fix: ${fix}`));
   if (failed.length > 0) return reportOf(target.name, startedAt, failed);
   const run = anotherRun(options.timeout === undefined ? job : withReadyTimeout(job, timeout), target.name);
   const missing = await missingOf(needs, kubectl, options.signal);

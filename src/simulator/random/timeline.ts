@@ -1,13 +1,14 @@
 import type { Note } from '../model/environment.js';
+import { alignRow, type TableOptions } from '../../contract/table.js';
 import { describeSetting } from '../model/setting.js';
 import { describeFault, type Fault } from './faults.js';
 import type { SeedOutcome } from './run.js';
 
-const NAME_WIDTH = 17;
+const COLUMNS: TableOptions = { widths: [8, 15], isRightAligned: (column) => column === 0 };
 
 /** Formats one timeline entry: time in seconds, source and message. */
 export function line(at: number, [who, what]: Note): string {
-  return `${(at / 1000).toFixed(3).padStart(8)}  ${who.padEnd(NAME_WIDTH)}${what}`;
+  return alignRow([(at / 1000).toFixed(3), who, what], COLUMNS);
 }
 
 /** Returns the report for one run: its setting, faults, timeline and violations. */

@@ -1,3 +1,4 @@
+import { alignColumns, type TableRow } from '../../contract/table.js';
 import { findFault } from './catalogue.js';
 import { time } from './figures.js';
 import type { ResultRow, SimulationJob } from './job.js';
@@ -19,35 +20,22 @@ const LEGEND = [
  */
 export function tableText({ shapes, faults, seeds, load }: SimulationJob, rows: readonly ResultRow[]): string {
   const several = shapes.length > 1;
-  const labelled = rows.map((row) => ({
-    row,
-    label: several ? `  ${row.shape.name}` : row.fault,
-    cells: cellsOf(row),
-    measured: measuredCells(row),
-  }));
-  const all = labelled.flatMap(({ cells, measured }) => [cells, ...(measured ? [measured.cells] : [])]);
-  const widths = HEADERS.map((head, column) =>
-    Math.max(head.length, ...all.map((row) => (row[column] as string).length)),
-  );
-  const first = Math.max(...labelled.flatMap(({ label, measured }) => [label.length, measured?.label.length ?? 0]));
-  const lineOf = (label: string, row: readonly string[]) =>
-    `${label.padEnd(first)}  ${row.map((cell, column) => cell.padStart(widths[column] as number)).join('  ')}`.trimEnd();
-  const lines = [
+  const lines: TableRow[] = [
     ...shapes.map((shape) => `${shape.name}: ${describeShape(shape)}`),
     `seeds ${seeds.first} to ${seeds.last} for each fault; ${load.rate} writes per second, ${load.confirmed ? 'each' : 'half of them'} confirmed by WAIT`,
     '',
-    lineOf('', HEADERS),
+    ['', ...HEADERS],
   ];
   for (const fault of faults) {
     if (several) lines.push(fault);
-    for (const { row, label, cells, measured } of labelled) {
-      if (row.fault !== fault) continue;
-      lines.push(lineOf(label, cells));
-      if (measured) lines.push(lineOf(measured.label, measured.cells));
+    for (const row of rows.filter((each) => each.fault === fault)) {
+      lines.push([several ? `  ${row.shape.name}` : fault, ...cellsOf(row)]);
+      const measured = measuredCells(row);
+      if (measured) lines.push(measured);
       lines.push(`    ${row.why}`);
     }
   }
-  return [...lines, '', ...LEGEND].join('\n');
+  return alignColumns([...lines, '', ...LEGEND], { isRightAligned: (column) => column > 0 }).join('\n');
 }
 
 function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHealthy, seeds } }: ResultRow): string[] {
@@ -63,22 +51,20 @@ function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHea
 }
 
 /** Returns the table row for the comparable cluster measurement, if there is one. */
-function measuredCells({ fault, shape, summary }: ResultRow): { label: string; cells: string[] } | undefined {
+function measuredCells({ fault, shape, summary }: ResultRow): string[] | undefined {
   const measured = measuredOf(shape, fault);
   if (!measured) return undefined;
   const { runs, gap, maxGap, lost, lostConfirmed, healthy } = measured;
-  return {
-    label: `    on a cluster, ${runs} runs`,
-    cells: [
-      `${agrees(summary.gap.median, measured) ? '' : '! '}${time(gap)}`,
-      '',
-      time(maxGap),
-      String(lost),
-      String(lostConfirmed),
-      '',
-      time(healthy),
-    ],
-  };
+  return [
+    `    on a cluster, ${runs} runs`,
+    `${agrees(summary.gap.median, measured) ? '' : '! '}${time(gap)}`,
+    '',
+    time(maxGap),
+    String(lost),
+    String(lostConfirmed),
+    '',
+    time(healthy),
+  ];
 }
 
 /**

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { Command } from '@commander-js/extra-typings';
 import { transformSync } from 'esbuild';
-import { expect, it } from 'vitest';
-import { COMMANDS, DEFAULT_COMMAND } from '../../../src/cli/commands.js';
-import { parseArguments } from '../../../src/cli/shared/arguments.js';
+import { assert, expect, it } from 'vitest';
+import { COMMANDS, withCommandName } from '../../../src/cli/program.js';
 import { withCommands } from '../../../tools/docs/commands.js';
 import { run } from '../../unit/cli/command.js';
 import { BLOCKS, PAGES, read } from './support/pages.js';
@@ -54,7 +54,14 @@ const CALLS = BLOCKS.filter(({ language }) => language === 'sh').flatMap(({ plac
 );
 
 it.each(CALLS)('$place: cdk8s-redis-sentinel $words has valid arguments', ({ words }) => {
-  expect(() => parseArguments(words.split(/ +/), COMMANDS, DEFAULT_COMMAND)).not.toThrow();
+  const [name, ...args] = withCommandName(words.split(/ +/));
+  const definition = COMMANDS.find((command) => command.name() === name);
+  assert(definition, `There is no command '${name}'.`);
+  // Parse with a copy that has no action, so that the command does not run.
+  const copy = new Command(name).exitOverride().helpOption(false).option('-h, --help');
+  for (const option of definition.options) copy.addOption(option);
+  for (const argument of definition.registeredArguments) copy.addArgument(argument);
+  expect(() => copy.parse(args, { from: 'user' })).not.toThrow();
 });
 
 /** The instance label alone also matches other applications, such as a Helm release of the same name. */

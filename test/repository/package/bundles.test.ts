@@ -37,10 +37,10 @@ it('manifests with the verification Job contain the full licence of ioredis', ()
   expect(files.replace(/^\/\/ ?/gm, '').includes(licence)).toBe(true);
 });
 
-it('the package has a notice for everything in the library, the programs and the web page, and bundles nothing else', () => {
+it('the package has a notice for everything in the library, the CLI, the programs and the web page, and bundles nothing else', () => {
   const inPrograms = new Set(Object.values(PROGRAMS).flatMap(packagesIn));
   expect(packagesIn(read('build/THIRD-PARTY-NOTICES.txt'))).toEqual(
-    [...inPrograms, 'cdk8s-plus-27', 'cdk8s', 'yaml'].sort(),
+    [...inPrograms, 'cdk8s-plus-27', 'cdk8s', 'yaml', 'commander', '@commander-js/extra-typings'].sort(),
   );
 });
 

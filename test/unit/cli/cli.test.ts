@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCli } from '../../../src/cli/cli/run.js';
+import { run } from '../../../src/cli/cli/run.js';
 
 test.each([
   'AUTH secret',
@@ -12,6 +12,5 @@ test.each([
   'ACL SETUSER shop on >secret',
   'CONFIG SET requirepass secret',
 ])('cli refuses to put the password of "%s" on a command line', async (command) => {
-  const options = { args: command.split(' '), json: false, sentinel: false };
-  await expect(runCli({ name: 'cache', kubectl: {} }, options)).rejects.toThrow('contains a password');
+  await expect(run('cache', command.split(' '), {})).rejects.toThrow('contains a password');
 });

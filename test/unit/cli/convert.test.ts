@@ -32,7 +32,7 @@ test.each([
   [['there.yaml'], 'there.yaml already exists. Choose another file, or use --force'],
   [['My_Cache.yaml'], "'name' must be at most 39 lower-case letters"],
   [['shop.txt'], 'shop.txt has no YAML extension'],
-  [['shop.yaml', '--from', 'helm'], '--from must be one of bitnami-redis, '],
+  [['shop.yaml', '--from', 'helm'], "'helm' is invalid. Allowed choices are bitnami-redis, "],
 ])('convert -o %j fails and writes nothing', (output, message) => {
   const cwd = folderWith({ 'values.yaml': VALUES, 'there.yaml': 'mine' });
   const before = contents(cwd);

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../../src/cli/commands.js';
+import { describeCommands } from '../../../src/cli/commands/subcommand.js';
+import { COMMANDS as DEFINITIONS } from '../../../src/cli/program.js';
 import { PROGRAM, SHORT } from '../../../src/cli/shared/command.js';
 import { folderWith, run as runAgain } from './command.js';
 
@@ -15,6 +16,7 @@ function run(words: readonly string[], options?: { cwd: string }) {
   return answer;
 }
 
+const COMMANDS = describeCommands(DEFINITIONS).commands;
 const NAMES = COMMANDS.map(({ name }) => name);
 
 test.each([[], ['help'], ['--help'], ['-h']])('%j lists every command with its summary', (...words) => {
@@ -47,6 +49,10 @@ test('help --json lists every command and the exit codes', () => {
   expect(exit).toContainEqual({ status: 64, meaning: 'invalid command line' });
 });
 
+test('COMMAND --help --json describes only that command', () => {
+  expect(JSON.parse(run(['backup', '--help', '--json']).stdout).commands).toMatchObject([{ name: 'backup' }]);
+});
+
 test('every command has a summary, and all except version have an example', () => {
   expect(COMMANDS.filter(({ summary }) => summary === '')).toEqual([]);
   expect(COMMANDS.filter(({ examples }) => examples.length === 0).map(({ name }) => name)).toEqual(['version']);
@@ -76,7 +82,7 @@ test.each(['help', 'version'])('%s loads no package, so that it starts quickly',
 test('a usage error is printed as JSON with --json', () => {
   const { status, stdout, stderr } = run(['synth', '--jsn', '--json']);
   expect({ status, stderr }).toEqual({ status: 64, stderr: '' });
-  expect(JSON.parse(stdout).error.message).toMatch(/^Unknown option '--jsn', did you mean '--json'/);
+  expect(JSON.parse(stdout).error.message).toMatch(/^Unknown option '--jsn'\. Did you mean --json\?/);
 });
 
 const completion = (shell: string) => run(['completion', shell]).stdout;

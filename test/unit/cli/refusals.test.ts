@@ -72,44 +72,38 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
   expect(contents(join(cwd, 'dist'))).toEqual(before);
 });
 
-const COMMANDS =
-  'init, convert, validate, synth, diff, explain, simulate, rehearse, verify, status, diagnose, cli, switchover, cutover, promote, follow, backup, backups, restore, resize, revoke, prune, client, monitoring, export-programs, verify-programs, completion, help, version';
-
 test.each<[string[], RegExp]>([
-  [['synht'], new RegExp(`^Unknown command 'synht', did you mean 'synth'\\? Commands: ${COMMANDS}\\.\n`)],
-  [['list'], /^Unknown command 'list', did you mean 'status --all'\?\n/],
-  [['failover'], /^Unknown command 'failover', did you mean 'switchover'\?\n/],
-  [['deploy'], new RegExp(`^Unknown command 'deploy'\\. Commands: ${COMMANDS}\\.\n`)],
-  [['help', 'stats'], /^help accepts init, .*, got 'stats', did you mean 'status'\?/],
-  [
-    ['--ouput', 'x'],
-    /^Unknown option '--ouput', did you mean '--output'\? Options of synth: -o, --output, --format, --split, --stdout, /,
-  ],
-  [['synth', '-x'], /^Unknown option '-x'\. Options of synth: /],
-  [['synth', '--watch'], /^Unknown option '--watch'\. It belongs to status\. Options of synth: /],
-  [['--verison'], /^Unknown option '--verison', did you mean '--version'\?/],
-  [['synth', '-o'], /^-o needs a value \(FOLDER\), for example -o dist\n/],
-  [['synth', '--output='], /^--output needs a value \(FOLDER\)/],
-  [['synth', '-o', 'a', '-o', 'b'], /^-o can be used only once/],
-  [['synth', '--stdout=yes'], /^--stdout takes no value, got 'yes'\n/],
-  [['synth', '--stdout', '-o', 'x'], /^--stdout cannot be combined with --output/],
+  [['synht'], /^Unknown command 'synht'\. Did you mean synth\?\n/],
+  [['list'], /^Unknown command 'list'\. Did you mean status --all-namespaces\?\n/],
+  [['failover'], /^Unknown command 'failover'\. Did you mean switchover\?\n/],
+  [['deploy'], /^Unknown command 'deploy'\n/],
+  [['help', 'stats'], /'stats' is invalid for argument 'command'\. Allowed choices are init, .*, version\.\n/],
+  [['--ouput', 'x'], /^Unknown option '--ouput'\. Did you mean --output\?\n/],
+  [['synth', '-x'], /^Unknown option '-x'\n/],
+  [['synth', '--watch'], /^Unknown option '--watch'\n/],
+  [['--verison'], /^Unknown option '--verison'\n/],
+  [['synth', '-o'], /^Option '-o, --output <FOLDER>' argument missing\n/],
+  [['synth', '--output='], /^Option '-o, --output <FOLDER>' argument '' is invalid\. The option needs a value\.\n/],
+  [['synth', '-o', '--stdout'], /argument '--stdout' is invalid\. The option needs a value\.\n/],
+  [['synth', '-o', 'a', '-o', 'b'], /argument 'b' is invalid\. The option can be used only once\.\n/],
+  [['synth', '--stdout=yes'], /^Unknown option '--stdout=yes'\n/],
+  [['synth', '--stdout', '-o', 'x'], /^Option '--stdout' cannot be used with option '-o, --output <FOLDER>'\n/],
   [['synth', ''], /^An argument is empty\.\n/],
-  [['rehearse', '--fast'], /^Unknown option '--fast'\. Options of rehearse: --keep, --json, -h, --help\.\n/],
   [
-    ['rehearse', 'a.yaml', 'b.yaml'],
-    /^rehearse takes one file, got a\.yaml b\.yaml; usage: rehearse \[FILE\] \[--keep\]\n/,
+    ['rehearse', '--keep', 'a.yaml', 'b.yaml'],
+    /^Too many arguments for 'rehearse'\. Expected 1 argument but got 2\.\n/,
   ],
-  [['client'], /^client needs a topology; usage: client FILE/],
+  [['client'], /^Missing required argument 'topology'\n/],
   [['client', 'shop'], /^Unknown topology 'shop'\. Pass a file or one of: one\.\n/],
   [
     ['client', 'charts/one.yaml', '--format', 'vaules'],
-    /^--format must be one of env, json, values, sidecar, got 'vaules', did you mean 'values'\?\n/,
+    /^Option '--format <FORMAT>' argument 'vaules' is invalid\. Allowed choices are env, json, values, sidecar\.\n/,
   ],
   [
     ['client', 'charts/one.yaml', '--prefix', 'my-cache'],
     /^--prefix must be capital letters, digits and underscores, got 'my-cache'\n/,
   ],
-  [['completion', 'fis'], /^completion accepts bash, zsh, fish, got 'fis', did you mean 'fish'\?\n/],
+  [['completion', 'fis'], /'fis' is invalid for argument 'shell'\. Allowed choices are bash, zsh, fish\.\n/],
   [
     ['explain', 'persistence.appendonly'],
     /^'persistence\.appendonly' is unknown; did you mean 'persistence\.appendOnly'\?\n/,

@@ -63,7 +63,7 @@ describe('rejects', () => {
     ],
     [['strict', '--seeds', '5..1'], "--seeds must be a number of seeds, or a range such as 1..100, got '5..1'"],
     [['strict', '--load', '0'], "--load must be a write rate from 1/s to 2000/s, got '0'"],
-    [['strict', '--zones', '0'], "--zones must be a whole number of at least 1, got '0'"],
+    [['strict', '--zones', '0'], "Option '--zones <N>' argument '0' is invalid. Use a whole number of at least 1."],
     [
       ['cache', '--fault', 'disk of the master full'],
       "--fault 'disk of the master full' needs an append-only file, and cache has none",

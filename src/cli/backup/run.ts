@@ -1,0 +1,16 @@
+import type { backupCommand } from '../commands/recovery.js';
+import { BackupJobs } from '../shared/backup-jobs.js';
+import type { OptionsOf } from '../shared/command.js';
+import { interruptible } from '../shared/interrupt.js';
+import { Kubectl } from '../shared/kubectl.js';
+import { printResult } from '../shared/print.js';
+import { withProgress } from '../shared/progress.js';
+import { targetOf } from '../shared/target.js';
+
+export async function run(operand: string, options: OptionsOf<typeof backupCommand>): Promise<void> {
+  const { name, kubectl } = targetOf(operand, options);
+  const result = await interruptible((signal) =>
+    withProgress(options.json, (report) => new BackupJobs(name, new Kubectl(kubectl), signal, report).backUp()),
+  );
+  printResult(options.json, result, result.message);
+}

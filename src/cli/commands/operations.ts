@@ -1,0 +1,159 @@
+// The syntax and help of the commands that inspect and maintain a running topology.
+
+import { EXIT } from '../shared/exit-codes.js';
+import { clusterCommand, parseDuration, requestTimeout, topologyCommand, YES } from './subcommand.js';
+
+export const verifyCommand = topologyCommand('verify', {
+  summary: 'Runs the verification Job in the cluster, and shows the result',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--keep] [--timeout TIME]',
+  notes: [
+    "First checks that every object of the topology exists. With FILE, it then runs the verification Job that synth would write. With NAME, it runs a copy of the topology's newest verification Job. The Job is deleted when it finishes, or on Ctrl-C. Uses your kubectl (or KUBECTL).",
+    'Exit status: 0 healthy, 1 unhealthy, 2 unknown.',
+  ],
+  examples: [
+    { command: 'verify charts/production.yaml', meaning: 'after kubectl apply' },
+    { command: 'verify production -n caches --json', meaning: 'print only the report' },
+  ],
+  failure: EXIT.unknown,
+})
+  .option('--keep', 'keep the Job and its log')
+  .option(
+    '--timeout <TIME>',
+    'the timeout for each of two waits: until the objects exist, and until they are ready; default: verification.readyTimeout',
+    parseDuration,
+  );
+
+export const statusCommand = clusterCommand('status', {
+  summary: 'Shows the state of a running topology, its problems, and how to fix them',
+  usage: 'FILE|NAME|-A [-n NAMESPACE] [--context CONTEXT] [--watch] [--timeout TIME]',
+  notes: [
+    'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause of a problem is listed first. Changes nothing. Uses your kubectl (or KUBECTL).',
+    'Exit status: 0 healthy, 1 unhealthy or degraded, 2 unknown. Degraded means that backups or the standby are failing. While a restore or a migration loads data, the topology is read-only but counts as healthy, unless the load has failed.',
+  ],
+  examples: [
+    { command: 'status production', meaning: 'a topology by its name' },
+    { command: 'status charts/production.yaml --watch', meaning: 'follow a rolling update' },
+    { command: 'status -A', meaning: 'all topologies' },
+    { command: 'status production -n caches --json', meaning: 'for scripts' },
+  ],
+  failure: EXIT.unknown,
+})
+  .argument('[topology]')
+  .option('-A, --all-namespaces', 'print one line for each topology in the cluster')
+  .option('--timeout <TIME>', 'the timeout of each request; default: 4 s, or more on a slow cluster', parseDuration)
+  .option('-w, --watch', 'refresh every 2 s until Ctrl-C; in a pipe, print only changes');
+
+export const diagnoseCommand = topologyCommand('diagnose', {
+  summary: 'Finds out why a running topology is slow or failing, and what fills its memory',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--scan TIME] [--bundle FILE]',
+  notes: [
+    'Runs the checks of status, measures every server for 3 s, and scans the keys of one replica. Lists the most likely cause first, with its evidence and a fix. Changes nothing, and never scans the master.',
+    'Exit status: 0 no problem, 1 a problem was found, 2 unknown. Uses your kubectl (or KUBECTL), and needs the same permissions as status.',
+  ],
+  examples: [
+    { command: 'diagnose production', meaning: 'find the cause of an incident' },
+    { command: 'diagnose production --scan 5m', meaning: 'measure millions of keys' },
+    { command: 'diagnose production --bundle support.json', meaning: 'for a bug report' },
+  ],
+  failure: EXIT.unknown,
+})
+  .option('--scan <TIME>', 'the longest time to scan keys; default: 5 s', parseDuration)
+  .option(
+    '--bundle <FILE>',
+    'also write a support bundle to this new file; it has key names, but no passwords or stored values',
+  )
+  .addOption(requestTimeout());
+
+export const cliCommand = topologyCommand('cli', {
+  summary: 'Opens redis-cli on the master of a running topology, or runs one command',
+  usage: 'FILE|NAME [--pod POD] [--sentinel] [--user USER] [-n NAMESPACE] [-- COMMAND…]',
+  notes: [
+    "Runs redis-cli or valkey-cli inside the pod, with the pod's TLS certificate, if any. The password stays in the pod and appears on no command line. Everything after -- is passed to redis-cli. Without COMMAND, the session is interactive or reads commands from standard input.",
+    'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. The exit status is 1 if COMMAND returns an error.',
+  ],
+  examples: [
+    { command: 'cli production', meaning: 'an interactive session on the master' },
+    { command: 'cli production --pod 1 -- INFO replication', meaning: 'one command on one server' },
+    { command: 'cli production --sentinel -- SENTINEL MASTERS', meaning: "a Sentinel's view" },
+  ],
+})
+  .argument('[command...]')
+  .option('--pod <POD>', "a pod's name or ordinal; default: the master")
+  .option('--sentinel', 'connect to a Sentinel instead of a server')
+  .option(
+    '--user <USER>',
+    "a user from auth.users; default: 'default', or the read-only 'diagnostics' if 'default' is disabled",
+  )
+  .addOption(requestTimeout());
+
+export const switchoverCommand = topologyCommand('switchover', {
+  summary: 'Makes a replica the master, without losing a write or restarting a pod',
+  usage: 'FILE|NAME [--to POD] [-n NAMESPACE] [--context CONTEXT]',
+  notes: [
+    'The master pauses writes until the replica has caught up, and then closes its client connections so that clients reconnect. If the replica is down or lagging, the command fails before writes are paused. If POD is already the master, the command succeeds without a change.',
+    'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. If you press Ctrl-C, a switchover that has started still completes.',
+  ],
+  examples: [
+    { command: 'switchover production', meaning: "before maintenance on the master's node" },
+    { command: 'switchover production --to production-2', meaning: 'to a specific pod; safe to repeat' },
+  ],
+}).option('--to <POD>', "the new master's name or ordinal; default: a replica that is in sync");
+
+export const resizeCommand = topologyCommand('resize', {
+  summary: 'Resizes the volumes of a running topology to match its file',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run] [--yes]',
+  notes: [
+    'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the PVCs, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
+    'FILE is a topology file, or the folder of its manifests. NAME is a topology in charts/. Uses your kubectl (or KUBECTL) and needs permission to get, list and patch persistentvolumeclaims, and to get, list, delete and create statefulsets.',
+    'The command prints the context, the namespace and the planned changes, and asks for confirmation.',
+    'PVC changes are checked first with a dry run. If the command is interrupted, you can safely run it again to resume.',
+  ],
+  examples: [
+    { command: 'resize charts/production.yaml --dry-run', meaning: 'preview the changes' },
+    { command: 'resize production -n caches', meaning: 'then: kubectl apply -f dist/production' },
+  ],
+})
+  .option(
+    '--new-volumes',
+    'for volumes that cannot be expanded: print the commands that replace the PVCs, instead of changing them',
+  )
+  .option('--dry-run', 'print the planned changes, and check that the API server accepts the PVC changes')
+  .addOption(YES);
+
+export const revokeCommand = topologyCommand('revoke', {
+  summary: 'Finishes a password rotation, and checks that the old password is refused',
+  usage: 'FILE|NAME --password-file FILE [--yes] [-n NAMESPACE] [--context CONTEXT]',
+  notes: [
+    'Change the Secret first. The command waits until every pod has the new password. It then evicts the pods that accept the old password, one at a time and the master last, which also closes their connections. It succeeds only if every server and Sentinel then refuses the old password for every user.',
+    'No manifest changes, so Argo CD and Flux have nothing to undo. If the command is interrupted, run it again.',
+    'Uses your kubectl (or KUBECTL). You need permission to list pods and StatefulSets, and to create pods/exec and pods/eviction.',
+  ],
+  examples: [{ command: 'revoke production --password-file old-password', meaning: 'the last step of a rotation' }],
+})
+  .requiredOption('--password-file <FILE>', 'the file with the old password, or /dev/stdin')
+  .option(
+    '--timeout <DURATION>',
+    'how long to wait for the new password, and for each pod; default: 10m',
+    parseDuration,
+  )
+  .addOption(YES);
+
+export const pruneCommand = topologyCommand('prune', {
+  summary: 'Deletes the ConfigMaps and Jobs of earlier revisions',
+  usage: 'FILE|NAME [--dry-run] [-n NAMESPACE] [--context CONTEXT]',
+  notes: [
+    'Deletes the immutable ConfigMaps and finished Jobs that the applied manifests no longer contain. It keeps a ConfigMap that a pod or a workload in the namespace still refers to, and fails during a rolling update. It never deletes volumes, Secrets or Services, and never creates an object.',
+    'Uses your kubectl (or KUBECTL). You need permission to list pods, StatefulSets, Deployments and CronJobs, and to list and delete ConfigMaps and Jobs.',
+  ],
+  examples: [{ command: 'prune production -n redis', meaning: 'after a rolling update' }],
+}).option('--dry-run', 'only list the objects');
+
+export const verifyProgramsCommand = topologyCommand('verify-programs', {
+  summary: 'Checks that a running topology has the programs of this release',
+  usage: 'TOPOLOGY',
+  notes: [
+    'Compares the SHA-256 of each program and script with this release. Checks the files in the mounted ConfigMaps, and inside the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
+    'To check container images and commands, use diff --cluster instead.',
+  ],
+  examples: [{ command: 'verify-programs production -n caches', meaning: 'for an audit' }],
+});
