@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
-import { COMPONENT, MANAGED_BY, topologyOf } from '../../contract/labels.js';
-import type { KubeObject } from '../shared/kubernetes.js';
+import { topologyOf } from '../../contract/labels.js';
+import { isServerSet, type KubeObject } from '../shared/kubernetes.js';
 
 /**
  * One side of a comparison, old or new: the Kubernetes objects of each topology, keyed by the topology's name. If
@@ -24,11 +24,6 @@ export function topologiesIn(objects: readonly KubeObject[]): DiffSide {
   const keyOf = ({ name, namespace = 'default' }: KubeObject['metadata']) =>
     setsNamed(name).length > 1 ? `${namespace}/${name}` : name;
   return new Map([...side].filter(([, own]) => own.length > 0).map(([set, own]) => [keyOf(set), own]));
-}
-
-/** Whether an object is the StatefulSet of a topology's servers. */
-export function isServerSet({ kind, metadata: { labels = {} } }: KubeObject): boolean {
-  return kind === 'StatefulSet' && labels[COMPONENT] === 'server' && MANAGED_BY in labels;
 }
 
 /**

@@ -2,7 +2,15 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, topologyOf } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { agentVariableOf, containersOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
+import {
+  agentVariableOf,
+  configMapsIn,
+  containersOf,
+  findObject,
+  type KubeObject,
+  type Pvc,
+  type Workload,
+} from '../shared/kubernetes.js';
 
 /**
  * A read-only view of one topology's Kubernetes objects, whether they come from a topology file, a TypeScript chart or
@@ -19,7 +27,7 @@ export class TopologyManifest {
   }
 
   find(kind: string, name: string): KubeObject | undefined {
-    return this.objects.find((object) => object.kind === kind && object.metadata.name === name);
+    return findObject(this.objects, { kind, name });
   }
 
   /** The topology's StatefulSets and Deployments. */
@@ -49,9 +57,7 @@ export class TopologyManifest {
    */
   configuration(file: string): readonly string[] {
     const volumes = this.workload('server')?.spec.template.spec.volumes ?? [];
-    const mounted = volumes
-      .flatMap(({ projected }) => projected?.sources ?? [])
-      .flatMap(({ configMap }) => configMap?.name ?? []);
+    const mounted = volumes.flatMap(configMapsIn).flatMap(({ name }) => name ?? []);
     const texts = mounted.flatMap(
       (name) => (this.find('ConfigMap', name)?.data as Record<string, string> | undefined)?.[file] ?? [],
     );

@@ -7,7 +7,7 @@ import type { verifyProgramsCommand } from '../commands/operations.js';
 import type { OptionsOf } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
+import { configMapsIn, containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
 import { print, printJson } from '../shared/print.js';
 import { type Target, targetOf } from '../shared/target.js';
 
@@ -131,9 +131,7 @@ function phaseOf(object: KubeObject): string | undefined {
  * no need to filter it out, because it holds no program or script files.
  */
 function configMapsOf({ volumes = [] }: PodSpec): string[] {
-  return volumes
-    .flatMap(({ configMap, projected }) => [configMap, ...(projected?.sources ?? []).map((one) => one.configMap)])
-    .flatMap((source) => source?.name ?? []);
+  return volumes.flatMap(configMapsIn).flatMap(({ name }) => name ?? []);
 }
 
 /** Returns a container's mount paths that hold programs. Empty unless the container runs Node.js. */

@@ -5,11 +5,18 @@ import type { pruneCommand } from '../commands/operations.js';
 import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { isRolledOut, type KubeObject, type Pod, podSpecsIn, type Workload } from '../shared/kubernetes.js';
+import {
+  findObject,
+  isRolledOut,
+  type KubeObject,
+  kubectlName,
+  type Pod,
+  podSpecsIn,
+  type Workload,
+} from '../shared/kubernetes.js';
 import { printResult } from '../shared/print.js';
-import { type Target, targetOf } from '../shared/target.js';
-import { isPrunable, kubectlName, leftoversIn } from '../status/leftovers.js';
-import { findObject } from '../status/objects.js';
+import { noSuchTopology, type Target, targetOf } from '../shared/target.js';
+import { isPrunable, leftoversIn } from '../status/leftovers.js';
 import { referencesOf } from '../status/references.js';
 
 export async function run(operand: string, options: OptionsOf<typeof pruneCommand>): Promise<void> {
@@ -66,11 +73,7 @@ export async function pruneInCluster({ name, kubectl: place }: Target, isDryRun:
 /** Returns the Jobs and immutable ConfigMaps of the applied manifests, or throws if they are unknown. */
 function currentObjects(topology: string, workloads: readonly KubeObject[]) {
   const servers = findObject(workloads, { kind: 'StatefulSet', name: new Names(topology).servers });
-  if (!servers) {
-    throw new Error(
-      `There is no topology '${topology}' in this namespace. Use --namespace, or list all with status -A.`,
-    );
-  }
+  if (!servers) throw noSuchTopology(topology);
   const current = parseInventory(servers.metadata.annotations?.[HASHED_INVENTORY_ANNOTATION] ?? '');
   if (current.length > 0) return current;
   throw new Error(`StatefulSet ${topology} does not list its ConfigMaps. Apply the manifests of this release first.`);

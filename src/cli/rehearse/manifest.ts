@@ -1,7 +1,7 @@
-import type { ConfigMapProjection, Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
+import type { Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
 import { EXPORTER, VOLUMES } from '../../constructs/kube/container.js';
 import { type Component, POD_NAME_LABEL, selector } from '../../contract/labels.js';
-import { containersOf, type KubeObject, type Workload } from '../shared/kubernetes.js';
+import { configMapsIn, containersOf, findObject, type KubeObject, type Workload } from '../shared/kubernetes.js';
 
 /** A pod that a StatefulSet or Job in the manifest would create. */
 export interface PodPlan {
@@ -105,18 +105,12 @@ export class RehearsedManifest {
   }
 
   private find(kind: string, name: string): KubeObject | undefined {
-    return this.objects.find((object) => object.kind === kind && object.metadata.name === name);
+    return findObject(this.objects, { kind, name });
   }
 
   private findOf(kind: string, component: Component): KubeObject | undefined {
     return this.objects.find((object) => object.kind === kind && isOf(object, this.topology, component));
   }
-}
-
-export function configMapsIn({ configMap, projected }: Volume): ConfigMapProjection[] {
-  return [configMap, ...(projected?.sources ?? []).map((source) => source.configMap)].filter(
-    (each) => each !== undefined,
-  );
 }
 
 export function secretsIn({ secret, projected }: Volume): string[] {

@@ -9,7 +9,7 @@ import { checkVersion, parseLog } from '../../contract/log.js';
 import { Names } from '../../contract/names.js';
 import { describePodProblem, podProblem } from '../status/pod-problem.js';
 import type { Kubectl } from './kubectl.js';
-import type { KubeObject, Pod, Resource } from './kubernetes.js';
+import { type KubeObject, newestFirst, type Pod, type Resource } from './kubernetes.js';
 
 export type CronJob = Resource<CronJobSpec, CronJobStatus>;
 export type BackupJob = Resource<JobSpec, JobStatus>;
@@ -157,11 +157,6 @@ function jobFrom({ metadata, spec: { jobTemplate } }: CronJob, request: JobReque
     metadata: { name, ...ownership },
     spec: { ...spec, backoffLimit: 0, ...lifetime, ...request.spec },
   };
-}
-
-export function newestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
-  const created = ({ metadata }: T) => metadata.creationTimestamp ?? '';
-  return objects.toSorted((a, b) => created(b).localeCompare(created(a)));
 }
 
 /** Returns the condition with which a Job finished, or undefined while it runs. */

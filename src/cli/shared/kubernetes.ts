@@ -1,6 +1,15 @@
 import type { StatefulSetSpec, StatefulSetStatus } from 'kubernetes-types/apps/v1.js';
-import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
+import type {
+  ConfigMapProjection,
+  Container,
+  PersistentVolumeClaimSpec,
+  PodSpec,
+  PodStatus,
+  Volume,
+} from 'kubernetes-types/core/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
+import type { InventoryEntry } from '../../contract/inventory.js';
+import { COMPONENT, MANAGED_BY } from '../../contract/labels.js';
 
 /** Any Kubernetes object. Unlike in `kubernetes-types`, `apiVersion`, `kind` and `metadata.name` are required. */
 export interface KubeObject {
@@ -60,4 +69,29 @@ export function gitOpsToolOf({ metadata }: KubeObject): 'Argo CD' | 'Flux' | und
     keys.some((key) => /^argocd\.argoproj\.io\/(instance|tracking-id)$/.test(key)) ||
     metadata.managedFields?.some(({ manager }) => manager === 'argocd-controller');
   return isArgo ? 'Argo CD' : undefined;
+}
+
+export function findObject(objects: readonly KubeObject[], { kind, name }: InventoryEntry): KubeObject | undefined {
+  return objects.find((object) => object.kind === kind && object.metadata.name === name);
+}
+
+export function newestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
+  const created = ({ metadata }: T) => metadata.creationTimestamp ?? '';
+  return objects.toSorted((a, b) => created(b).localeCompare(created(a)));
+}
+
+export function configMapsIn({ configMap, projected }: Volume): ConfigMapProjection[] {
+  return [configMap, ...(projected?.sources ?? []).map((source) => source.configMap)].filter(
+    (each) => each !== undefined,
+  );
+}
+
+/** Whether an object is the StatefulSet of a topology's servers. */
+export function isServerSet({ kind, metadata: { labels = {} } }: KubeObject): boolean {
+  return kind === 'StatefulSet' && labels[COMPONENT] === 'server' && MANAGED_BY in labels;
+}
+
+/** Returns an object's name as kubectl accepts it, such as `service/cache-3`. */
+export function kubectlName({ kind, metadata }: KubeObject): string {
+  return `${kind.toLowerCase()}/${metadata.name}`;
 }

@@ -2,11 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MANAGED_BY } from '../../contract/labels.js';
 import { readTopologyText } from '../../topology-file/read.js';
-import { isServerSet, objectsIn, objectsTogether } from '../diff/objects.js';
+import { objectsIn, objectsTogether } from '../diff/objects.js';
 import { belowCharts, findFile, isFolder, isName, namesIn } from './charts.js';
 import { UsageError } from './command.js';
 import { isGenerated } from './dist.js';
-import type { KubeObject } from './kubernetes.js';
+import { isServerSet, type KubeObject } from './kubernetes.js';
 
 /**
  * The size limit for a manifest file. A topology takes about 0.5 MiB, including its embedded programs, and one file

@@ -1,8 +1,7 @@
 import { SUMMARY_ANNOTATION, SUMMARY_VERSION, type TopologySummary } from '../../constructs/topology/summary.js';
-import { isServerSet } from '../diff/objects.js';
 import { Kubectl } from './kubectl.js';
-import type { KubeObject } from './kubernetes.js';
-import type { Target } from './target.js';
+import { isServerSet, type KubeObject } from './kubernetes.js';
+import { noSuchTopology, type Target } from './target.js';
 
 /**
  * Reads the summary of a topology's settings, which is stored as a JSON annotation on the servers' StatefulSet.
@@ -30,5 +29,5 @@ export async function runningObjects({ name, kubectl }: Target, kinds = 'statefu
   const objects = await new Kubectl(kubectl).listTopology(kinds, name);
   const serverSet = objects.find(isServerSet);
   if (serverSet) return { objects, serverSet };
-  throw new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
+  throw noSuchTopology(name);
 }

@@ -54,3 +54,7 @@ export function clusterOf({
   if (namespace === undefined && context === undefined) return undefined;
   throw new UsageError('--namespace and --context require --cluster. Add --cluster, or remove them.');
 }
+
+export function noSuchTopology(name: string): Error {
+  return new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
+}

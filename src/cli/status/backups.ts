@@ -11,12 +11,11 @@ import {
   type CronJob,
   failureText,
   finalEventOf,
-  newestFirst,
   outcomeOf,
   stuckReason,
 } from '../shared/backup-jobs.js';
 import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
-import type { KubeObject, Pod } from '../shared/kubernetes.js';
+import { findObject, type KubeObject, newestFirst, type Pod } from '../shared/kubernetes.js';
 
 /** The state of a CronJob and its recent Jobs. */
 export interface ObservedSchedule {
@@ -69,14 +68,14 @@ export async function observeBackups(
     const { message } = error as Error;
     return isForbidden(message) && !hasBackups ? undefined : { error: message };
   }
-  const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
   const seen = (name: string) => {
-    const cronJob = find('CronJob', name) as CronJob | undefined;
+    const cronJob = findObject(objects, { kind: 'CronJob', name }) as CronJob | undefined;
     return cronJob && observedSchedule(cronJob, ownedBy(cronJob, objects) as BackupJob[], pods, Date.now());
   };
   const backup = seen(names.backup);
   if (!backup) return undefined;
-  const archive = find('Deployment', names.archive) && (await queryArchiver(pods, kubectl, options));
+  const archive =
+    findObject(objects, { kind: 'Deployment', name: names.archive }) && (await queryArchiver(pods, kubectl, options));
   return { backup, restoreTest: seen(names.restoreTest), archive };
 }
 

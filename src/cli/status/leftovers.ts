@@ -7,19 +7,13 @@ import {
 import { RUN_LABEL } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/kubernetes.js';
+import { findObject, type KubeObject, kubectlName } from '../shared/kubernetes.js';
 import { withTargetFlags } from '../shared/suggested.js';
 import type { Finding } from './evaluation.js';
-import { findObject } from './objects.js';
 
 /** The kinds that are searched for leftovers. Kubernetes' `view` role may list all of them. */
 const KINDS =
   'statefulsets,configmaps,jobs,services,deployments,cronjobs,networkpolicies,poddisruptionbudgets,serviceaccounts,persistentvolumeclaims';
-
-/** Returns an object's name as kubectl accepts it, such as `service/cache-3`. */
-export function kubectlName({ kind, metadata }: KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.name}`;
-}
 
 /**
  * Returns the objects that earlier manifests of a topology created, and that the applied manifests no longer contain.

@@ -1,7 +1,7 @@
 import { INVENTORY_ANNOTATION, type InventoryEntry, parseInventory, referenceOf } from '../../contract/inventory.js';
 import { Names } from '../../contract/names.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
-import type { KubeObject, Pod } from '../shared/kubernetes.js';
+import { findObject, type KubeObject, type Pod } from '../shared/kubernetes.js';
 import { referencesOf, templateOf } from './references.js';
 
 /** The Kubernetes objects of a topology. */
@@ -58,10 +58,6 @@ export async function observeObjects(
   const references = deployed.flatMap((object) => referencesOf(templateOf(object)?.spec));
   const found = [...deployed, ...(await getAll(unseen(references, deployed)))];
   return { inventory, found, unreadable, pods: listed.filter(({ kind }) => kind === 'Pod') as Pod[] };
-}
-
-export function findObject(objects: readonly KubeObject[], { kind, name }: InventoryEntry): KubeObject | undefined {
-  return objects.find((object) => object.kind === kind && object.metadata.name === name);
 }
 
 /**

@@ -6,12 +6,12 @@ import { CONFIG_DIR } from '../../contract/paths.js';
 import { today } from '../shared/image-warnings.js';
 import { inParallel } from '../shared/in-parallel.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
-import { containersOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
+import { containersOf, findObject, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
-import type { Target } from '../shared/target.js';
+import { noSuchTopology, type Target } from '../shared/target.js';
 import { observeBackups } from './backups.js';
 import { observeLeftovers } from './leftovers.js';
-import { findObject, type ObservedObjects, observeObjects } from './objects.js';
+import { type ObservedObjects, observeObjects } from './objects.js';
 import type { Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
 import { isReady, podProblem } from './pod-problem.js';
 import { incarnationOf, isReceiving } from './receiving.js';
@@ -58,9 +58,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
     observeObjects(name, listed, kubectl, options),
     queryAgents(members, kubectl, options),
   ]);
-  if (objects.found.length === 0 && pods.length === 0) {
-    throw new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
-  }
+  if (objects.found.length === 0 && pods.length === 0) throw noSuchTopology(name);
   const [connections, kubernetes, transfer, bridge, revertedServices, backups, leftovers] = await Promise.all([
     observeConnections(new Names(name), pods, objects, kubectl, options),
     pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,

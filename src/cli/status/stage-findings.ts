@@ -1,6 +1,5 @@
 import { CERTIFICATE_IN_USE } from '../../contract/agent-status.js';
-import { isServerSet } from '../diff/objects.js';
-import { isRolledOut, type Workload } from '../shared/kubernetes.js';
+import { isRolledOut, isServerSet, type Workload } from '../shared/kubernetes.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature, TLS_STAGES } from '../shared/stages.js';
 import type { Finding } from './evaluation.js';
 import type { Observation } from './observation.js';

@@ -19,26 +19,14 @@ const VERDICT_COLORS = {
   unhealthy: 'red',
   unknown: 'yellow',
 } as const satisfies Record<StatusVerdict, string>;
-const LABELS: Readonly<Record<StatusVerdict, string>> = {
-  healthy: 'healthy',
-  degraded: 'degraded',
-  unhealthy: 'unhealthy',
-  unknown: 'health unknown',
-};
-
-const FINDING_LABELS: Readonly<Record<Finding['kind'], string>> = {
-  error: 'error',
-  degraded: 'degraded',
-  unknown: 'unknown',
-  warning: 'warning',
-};
 
 export function evaluationText(evaluation: Evaluation): string {
   const { topology, verdict, certificateExpires, transfer, backups, servers, sentinels, findings } = evaluation;
   const passwords = unstablePasswords(evaluation.passwords);
+  const label = verdict === 'unknown' ? 'health unknown' : verdict;
   const roleSummary = roleText(evaluation);
   return [
-    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], LABELS[verdict])}; ${roleSummary}`,
+    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], label)}; ${roleSummary}`,
     ...(certificateExpires === undefined ? [] : [`the certificate expires on ${certificateExpires.slice(0, 10)}`]),
     ...(transfer === undefined ? [] : [transfer]),
     ...(evaluation.site ? [evaluation.site.text] : []),
@@ -55,7 +43,7 @@ export function evaluationText(evaluation: Evaluation): string {
 export function findingLines({ kind, message, fix, runbook }: Finding, evidence: readonly string[] = []): string[] {
   return [
     '',
-    `${colored(kind === 'error' ? 'red' : 'yellow', FINDING_LABELS[kind])}  ${message}`,
+    `${colored(kind === 'error' ? 'red' : 'yellow', kind)}  ${message}`,
     ...evidence.map((line) => `  ${line}`),
     `  to fix: ${fix}`,
     ...(runbook === undefined ? [] : [`  see ${runbook}`]),

@@ -5,7 +5,7 @@ import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent } from '../../
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import { movedTo } from '../../contract/writer.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
-import type { Pod } from '../shared/kubernetes.js';
+import { newestFirst, type Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding } from './evaluation.js';
 import type { ObservedTransfer } from './observation.js';
 import { isReceiving } from './receiving.js';
@@ -28,11 +28,10 @@ export async function observeTransfer(
     if (code === 0) return { isReply: true, line: stdout.split('\n')[0] ?? '' };
     return { isReply: false, line: stderr.trim().split('\n').at(-1) || 'no reply' };
   };
-  const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
-  const newestFirst = items.toSorted((a, b) => created(b).localeCompare(created(a)));
-  const restore = newestFirst.find(({ spec }) => spec.containers?.some(({ command }) => command?.includes('restore')));
+  const pods = newestFirst(items);
+  const restore = pods.find(({ spec }) => spec.containers?.some(({ command }) => command?.includes('restore')));
   if (restore && restore.status?.phase !== 'Succeeded') return queryRestore(restore, query);
-  const mover = newestFirst.find(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover');
+  const mover = pods.find(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover');
   return mover && queryMover(mover.metadata.name, query);
 }
 

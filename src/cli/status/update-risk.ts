@@ -1,5 +1,4 @@
-import { isServerSet } from '../diff/objects.js';
-import { agentVariableOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
+import { agentVariableOf, isServerSet, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Finding } from './evaluation.js';
 import type { ObservedObjects } from './objects.js';
 import { isReady, podProblem } from './pod-problem.js';

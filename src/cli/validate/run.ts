@@ -2,19 +2,17 @@ import { INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.j
 import { topologyOf } from '../../contract/labels.js';
 import { type Problem, TopologyFileError } from '../../topology-file/problem.js';
 import type { validateCommand } from '../commands/local.js';
-import { isServerSet } from '../diff/objects.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { printWarnings } from '../shared/image-warnings.js';
 import type { KubectlProps } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/kubernetes.js';
+import { findObject, isServerSet, type KubeObject } from '../shared/kubernetes.js';
 import { manifestsAt, noTopologyIn } from '../shared/manifest-input.js';
 import type { ManifestFile } from '../shared/manifests.js';
 import { printJson, printResult } from '../shared/print.js';
 import { readSummary, runningObjects } from '../shared/summary.js';
 import { clusterOf, targetOf } from '../shared/target.js';
 import { summarized } from '../shared/topology-input.js';
-import { findObject } from '../status/objects.js';
 import { referencesOf, templateOf } from '../status/references.js';
 import { manifests } from '../synth/build.js';
 

@@ -6,12 +6,12 @@ import type { OptionsOf } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/kubernetes.js';
+import { type KubeObject, kubectlName, newestFirst } from '../shared/kubernetes.js';
 import { print, printJson } from '../shared/print.js';
 import { withProgress } from '../shared/progress.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { colored } from '../shared/terminal.js';
-import { kubectlName, leftoversIn } from '../status/leftovers.js';
+import { leftoversIn } from '../status/leftovers.js';
 import { JobLogFollower } from './follow.js';
 import { anotherRun, readyTimeoutOf, type Verification, verificationOf, withReadyTimeout } from './job.js';
 import { checkObjects } from './objects.js';
@@ -111,8 +111,7 @@ async function lastVerification(topology: string, kubectl: Kubectl): Promise<Ver
   const items = objects
     .filter(({ metadata: { labels = {} } }) => labels[COMPONENT] === 'verification' && !(RUN_LABEL in labels))
     .filter((job) => !leftovers.includes(job));
-  const created = ({ metadata }: KubeObject) => metadata.creationTimestamp ?? '';
-  const [job] = [...items].sort((a, b) => created(b).localeCompare(created(a)));
+  const [job] = newestFirst(items);
   if (job) return { job, needs: [] };
   throw new Error(
     `There is no verification Job of '${topology}' in this namespace to run again. ` +
