@@ -5,8 +5,7 @@
 import { basename } from 'node:path';
 import { App } from 'cdk8s';
 import { CHARTS, chartFilesIn, idOf } from '../src/cli/shared/charts.js';
-import { printWarnings } from '../src/cli/shared/image-warnings.js';
-import type { ManifestFile } from '../src/cli/shared/manifests.js';
+import { type ManifestFile, printWarnings } from '../src/cli/shared/manifests.js';
 import { manifestsOf } from '../src/cli/synth/build.js';
 import { writeManifests } from '../src/cli/synth/run.js';
 

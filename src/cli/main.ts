@@ -2,11 +2,9 @@ import { CommanderError } from '@commander-js/extra-typings';
 import { formatLocation, type Problem, TopologyFileError } from '../topology-file/problem.js';
 import type { Subcommand } from './commands/subcommand.js';
 import { program, withCommandName } from './program.js';
-import { PROGRAM, UsageError } from './shared/command.js';
-import { EXIT } from './shared/exit-codes.js';
+import { EXIT, PROGRAM, UsageError } from './shared/command.js';
 import { Interrupted } from './shared/interrupt.js';
-import { printError, printJson } from './shared/print.js';
-import { colored } from './shared/terminal.js';
+import { colored, printError, printJson } from './shared/terminal.js';
 
 void main(process.argv.slice(2));
 

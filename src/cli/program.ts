@@ -11,8 +11,7 @@ import * as recovery from './commands/recovery.js';
 import { describeCommands, exitStatusHelp, HELP_OPTION, JSON_OPTION, Subcommand } from './commands/subcommand.js';
 import { completionScript, type Shell } from './completion/run.js';
 import { type JsonOption, PROGRAM, SHORT, UsageError } from './shared/command.js';
-import { print, printResult, WIDTH } from './shared/print.js';
-import { colored } from './shared/terminal.js';
+import { colored, print, printResult, WIDTH } from './shared/terminal.js';
 
 /** Maps options such as `--help` to the commands that they stand for. Applies only to the first argument. */
 const COMMAND_OPTIONS: Readonly<Record<string, string>> = {

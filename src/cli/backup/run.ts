@@ -3,9 +3,8 @@ import { BackupJobs } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { printResult } from '../shared/print.js';
-import { withProgress } from '../shared/progress.js';
 import { targetOf } from '../shared/target.js';
+import { printResult, withProgress } from '../shared/terminal.js';
 
 export async function run(operand: string, options: OptionsOf<typeof backupCommand>): Promise<void> {
   const { name, kubectl } = targetOf(operand, options);

@@ -3,8 +3,8 @@ import type { cliCommand } from '../commands/operations.js';
 import { describeSilence, findMaster, findPod, observeRunning, runInAgent } from '../shared/agents.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { printError } from '../shared/print.js';
 import { targetOf } from '../shared/target.js';
+import { printError } from '../shared/terminal.js';
 import type { ObservedPod } from '../status/observation.js';
 import session from './session.sh';
 

@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { SOURCE_FORMAT_IDS } from '../convert/ids.js';
-import { EXIT } from '../shared/exit-codes.js';
+import { EXIT } from '../shared/command.js';
 import { FORMATS } from '../synth/forms/formats.js';
 import { clusterCommand, collect, MANIFESTS_NOTE, Subcommand } from './subcommand.js';
 

@@ -1,6 +1,6 @@
 // The syntax and help of the commands that inspect and maintain a running topology.
 
-import { EXIT } from '../shared/exit-codes.js';
+import { EXIT } from '../shared/command.js';
 import { clusterCommand, parseDuration, requestTimeout, topologyCommand, YES } from './subcommand.js';
 
 export const verifyCommand = topologyCommand('verify', {

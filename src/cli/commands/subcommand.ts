@@ -1,7 +1,6 @@
 import { Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { alignColumns } from '../../contract/table.js';
-import { PROGRAM } from '../shared/command.js';
-import { EXIT_MEANINGS } from '../shared/exit-codes.js';
+import { EXIT_MEANINGS, PROGRAM } from '../shared/command.js';
 import { colored } from '../shared/terminal.js';
 
 interface SubcommandProps {

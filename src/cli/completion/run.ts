@@ -1,6 +1,6 @@
 import type { CommandDescriptions } from '../commands/subcommand.js';
 import { PROGRAM, SHORT } from '../shared/command.js';
-import { shellQuote } from '../shared/suggested.js';
+import { shellQuote } from '../shared/kubectl.js';
 
 export type Shell = 'bash' | 'zsh' | 'fish';
 type Command = CommandDescriptions['commands'][number];

@@ -1,14 +1,16 @@
-import { GROUPS } from '../../constructs/topology/keys.js';
-import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { stringify } from 'yaml';
+import { ReadContext } from '../../constructs/schema/read-context.js';
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
+import type { NamedProps } from '../../constructs/topology/props.js';
+import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
 import { clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { TopologyDraft } from './draft.js';
-import { finalize } from './finalize.js';
+import { escapeControls, wrapped } from '../shared/terminal.js';
+import { type KeyPath, TopologyDraft } from './draft.js';
 import { shape } from './shape.js';
 import { type SourceFile, sourceOf } from './source.js';
-import type { ServiceTarget } from './source-format.js';
-import { commented, topologyLines } from './text.js';
-import { walk } from './walk.js';
+import { type ServiceTarget, walk } from './source-format.js';
 
 /** Keys of the input file that were not converted, all for the same reason. */
 export interface UnconvertedKeys {
@@ -236,4 +238,115 @@ function fileText(conversion: ConversionFields, comments: ReadonlyMap<string, st
     ...notTaken.flatMap(({ keys, reason }) => commented(`- ${keys.join(', ')}: ${reason}`, '  ')),
     '',
   ].join('\n');
+}
+
+/** How many times `finalize` may validate the draft and drop invalid values. The limit prevents an endless loop. */
+const MAX_ROUNDS = 100;
+
+/**
+ * Makes the draft a valid, minimal topology. Values that fail validation are dropped and reported with the validation
+ * message. Values that equal the defaults are then removed.
+ */
+function finalize(draft: TopologyDraft, name: string): TopologySettings {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const { settings, errors } = validate(draft.topology(), name);
+    if (settings) return withoutDefaults(draft, name, settings);
+    for (const { path, message } of errors) {
+      if (path[0] === 'name') throw new Error(message);
+      const keyPath = nearest(draft, path);
+      if (keyPath === undefined) continue;
+      draft.drop(keyPath, `not valid in a topology: ${message}`);
+      // Keep a feature enabled if its last setting was dropped.
+      const feature = FEATURE_KEYS.find((one) => keyPath.startsWith(`${one}.`));
+      if (feature !== undefined && !draft.paths.some((one) => one.startsWith(feature))) draft.setDefault(feature, true);
+    }
+  }
+  throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
+}
+
+/** The topology keys that accept either `true` or an object of settings. */
+const FEATURE_KEYS = ['access.master', 'access.read', 'metrics.rules'];
+
+interface Validation {
+  readonly settings?: TopologySettings;
+  readonly errors: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[];
+}
+
+function validate(topology: object, name: string): Validation {
+  const context = ReadContext.begin();
+  const props = { ...topologyKeys.read(topology, context), name } as NamedProps;
+  if (context.errors.length > 0) {
+    return { errors: context.errors.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
+  }
+  const { settings, violations = [] } = Topology.resolve(props);
+  return { settings, errors: violations };
+}
+
+/** Returns the draft's key that best matches the path of a validation error. Falls back to the draft's last key. */
+function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | undefined {
+  for (let length = path.length; length > 0; length--) {
+    const part = path.slice(0, length).join('.');
+    const found =
+      draft.paths.find((keyPath) => keyPath === part) ?? draft.paths.find((keyPath) => keyPath.startsWith(`${part}.`));
+    if (found !== undefined) return found;
+  }
+  return draft.paths.at(-1);
+}
+
+function withoutDefaults(draft: TopologyDraft, name: string, settings: TopologySettings): TopologySettings {
+  const whole = JSON.stringify(settings);
+  for (const keyPath of [...draft.paths].reverse()) {
+    const { settings: without } = validate(draft.topology(keyPath), name);
+    if (without && JSON.stringify(without) === whole) draft.drop(keyPath);
+  }
+  return settings;
+}
+
+const WIDTH = 110;
+
+/**
+ * Formats a topology as YAML. A value is written in flow style if it fits on one line, and in block style otherwise.
+ * @param comments the comments to put above top-level keys
+ */
+function topologyLines(
+  topology: Readonly<Record<string, unknown>>,
+  comments: ReadonlyMap<string, string>,
+  indent = '',
+): string[] {
+  return Object.entries(topology).flatMap(([key, value]) => {
+    const comment = comments.get(key);
+    const line = `${indent}${inline(key)}: ${inline(value)}`;
+    const lines =
+      line.length <= WIDTH
+        ? [line]
+        : isMapping(value)
+          ? [`${indent}${inline(key)}:`, ...topologyLines(value, new Map(), `${indent}  `)]
+          : [`${indent}${inline(key)}:`, ...block(value, `${indent}  `)];
+    return [...(comment === undefined ? [] : commented(comment)), ...lines];
+  });
+}
+
+function inline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inline).join(', ')}]`;
+  if (isMapping(value)) {
+    const entries = Object.entries(value).map(([key, one]) => `${inline(key)}: ${inline(one)}`);
+    return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
+  }
+  // Quote strings with characters that are special in flow style, such as commas and braces.
+  return typeof value === 'string' && /^[\w./@-][\w./@ -]*$/.test(value)
+    ? stringify(value, { lineWidth: 0 }).trimEnd()
+    : JSON.stringify(value);
+}
+
+function block(value: unknown, indent: string): string[] {
+  return stringify(value, { lineWidth: 0 })
+    .trimEnd()
+    .split('\n')
+    .map((line) => `${indent}${line}`);
+}
+
+/** Wraps text into YAML comment lines. `hanging` indents all lines after the first. */
+function commented(text: string, hanging = ''): string[] {
+  // Escape line breaks, which would end the YAML comment. The text can contain values from the input file.
+  return wrapped(escapeControls(text), WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
 }

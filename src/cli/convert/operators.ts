@@ -1,6 +1,5 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { redisConf, rename, sentinelConf } from './directives.js';
 import type { TopologyDraft } from './draft.js';
 import {
   below,
@@ -17,7 +16,18 @@ import {
   sets,
   text,
 } from './rules.js';
-import { AFFINITY, CLAIM, METADATA, POD, PULL_POLICY, resources, securityContext } from './shared-rules.js';
+import {
+  AFFINITY,
+  CLAIM,
+  METADATA,
+  POD,
+  PULL_POLICY,
+  redisConf,
+  rename,
+  resources,
+  securityContext,
+  sentinelConf,
+} from './shared-rules.js';
 import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The operators' default user and group ID. */

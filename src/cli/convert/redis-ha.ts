@@ -1,16 +1,18 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { disabledCommands, redisConf, sentinelConf } from './directives.js';
 import type { TopologyDraft } from './draft.js';
 import { below, type ConversionRule, count, ifTrue, is, not, type RuleTable, sets, text, texts } from './rules.js';
 import {
   AFFINITY,
+  disabledCommands,
   IMAGE,
   monitor,
   OWN_NAME,
   POD,
   password,
+  redisConf,
   resources,
   securityContext,
+  sentinelConf,
   service,
   serviceAccount,
   VOLUME,

@@ -5,11 +5,9 @@ import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
 import type { convertCommand } from '../commands/local.js';
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
-import type { OptionsOf } from '../shared/command.js';
-import { PACKAGE_DIR } from '../shared/package-dir.js';
-import { print, printError, printJson, wrapped } from '../shared/print.js';
-import { asInvoked } from '../shared/suggested.js';
-import { escapeControls } from '../shared/terminal.js';
+import { type OptionsOf, PACKAGE_DIR } from '../shared/command.js';
+import { asInvoked } from '../shared/kubectl.js';
+import { escapeControls, print, printError, printJson, wrapped } from '../shared/terminal.js';
 import { type Conversion, convert } from './convert.js';
 
 /** The topology's name if `--output` is not given. With `--output`, the topology is named after that file. */

@@ -1,6 +1,5 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { redisConf, sentinelConf } from './directives.js';
 import type { TopologyDraft } from './draft.js';
 import {
   below,
@@ -26,8 +25,10 @@ import {
   OWN_NAME,
   POD,
   password,
+  redisConf,
   resources,
   securityContext,
+  sentinelConf,
   service,
   serviceAccount,
   VOLUME,

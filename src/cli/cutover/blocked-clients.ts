@@ -3,10 +3,10 @@ import type { LabelSelector } from 'kubernetes-types/meta/v1.js';
 import type { NetworkPolicyPeer, NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { COMPONENT, clientLabels, type Labels, selector } from '../../contract/labels.js';
 import { REDIS_PORT } from '../../contract/ports.js';
+import type { MoverPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject, Pod, Resource } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
-import type { MoverPod } from './mover-pod.js';
 
 export interface ClientCheck {
   /** An error message about the client pods that the NetworkPolicy would block. Undefined if there are none. */

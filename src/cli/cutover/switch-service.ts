@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
+import type { MoverPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { gitOpsToolOf } from '../shared/kubernetes.js';
 import {
@@ -12,7 +13,6 @@ import {
   switchOf,
 } from '../shared/switched-service.js';
 import { encode } from '../shared/yaml.js';
-import type { MoverPod } from './mover-pod.js';
 
 /** A Service, and the JSON patch that changes which pods it routes to. */
 export interface ServiceSwitch {

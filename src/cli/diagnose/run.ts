@@ -4,19 +4,16 @@ import type { KeyScan } from '../../contract/evidence.js';
 import { alignColumns } from '../../contract/table.js';
 import { bytesText, percentText } from '../../contract/workload.js';
 import type { diagnoseCommand } from '../commands/operations.js';
-import { type OptionsOf, UsageError } from '../shared/command.js';
-import { EXIT } from '../shared/exit-codes.js';
+import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl, type RunOptions } from '../shared/kubectl.js';
-import { print, printError, printJson } from '../shared/print.js';
 import { type Target, targetOf } from '../shared/target.js';
-import { colored } from '../shared/terminal.js';
+import { colored, print, printError, printJson } from '../shared/terminal.js';
 import { evaluate } from '../status/evaluate.js';
 import { observe } from '../status/observe.js';
 import { findingLines, workloadTable } from '../status/table.js';
-import { podReports } from './bundle.js';
 import { type Cause, causesOf } from './causes.js';
-import { measure } from './measure.js';
+import { measure, podReports } from './measure.js';
 
 type DiagnoseOptions = OptionsOf<typeof diagnoseCommand>;
 

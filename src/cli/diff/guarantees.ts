@@ -1,5 +1,5 @@
+import { roundedSize } from '../shared/phrases.js';
 import { type DiffRule, ifBoth } from './finding.js';
-import { roundedSize } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** Creates a rule that applies only if the value exists both before and after the change. */

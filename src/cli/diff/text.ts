@@ -1,10 +1,9 @@
+import { posix } from 'node:path';
 import { alignRow } from '../../contract/table.js';
-import { WIDTH, wrapped } from '../shared/print.js';
-import { asInvoked } from '../shared/suggested.js';
-import { colored } from '../shared/terminal.js';
+import { asInvoked } from '../shared/kubectl.js';
+import { colored, WIDTH, wrapped } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';
 import type { DiffFinding } from './finding.js';
-import type { Group } from './groups.js';
 
 const KINDS = { refused: 'red', danger: 'yellow' } as const;
 const SUMMARY = { new: 'new', gone: 'gone', changed: 'changed', none: 'no change' } as const;
@@ -83,4 +82,82 @@ function othersText(objects: Comparison['objects'], findings: readonly DiffFindi
 
 function plain(text: string): string {
   return text.replaceAll('`', '');
+}
+
+/** The minimum number of topologies that `diff` shows as one group. Fewer are easier to read individually. */
+const MIN_GROUP_SIZE = 4;
+
+/** An entry in the output of `diff`: either one topology's changes, or the same changes in several topologies. */
+export interface Group extends Comparison {
+  /** The topologies of a group, such as `dev/*, prod/shop`. Undefined for a single topology. */
+  readonly members?: string;
+}
+
+/** Merges the comparisons that differ only in the topology's name, file and namespace. */
+export function grouped(all: readonly Comparison[]): Group[] {
+  const byChange = new Map<string, Comparison[]>();
+  for (const comparison of all) {
+    const key = JSON.stringify(withPlaceholders(comparison));
+    byChange.set(key, [...(byChange.get(key) ?? []), comparison]);
+  }
+  const ids = all.map(({ topology }) => topology);
+  return [...byChange].flatMap(([key, same]): Group[] => {
+    if (same.length < MIN_GROUP_SIZE) return same;
+    const members = membersText(
+      same.map(({ topology }) => topology),
+      ids,
+    );
+    return [{ ...JSON.parse(key), topology: `${same.length} topologies`, members }];
+  });
+}
+
+function withPlaceholders({ topology, change, verdict, findings, objects }: Comparison): Omit<Comparison, 'topology'> {
+  // Replace the topology's name only if the text uses it as an object's name. A name such as `cache` can also occur as
+  // an ordinary word.
+  const name = posix.basename(topology).replaceAll(/[^\w-]/g, '\\$&');
+  const inText = new RegExp(
+    `(?<![a-z0-9])${name}(?=-[a-z0-9])|(?<=['\`]|name: |[A-Z][a-z]+(?:Set|Map) )${name}(?![\\w-])`,
+    'g',
+  );
+  const asWord = new RegExp(`(?<![a-z0-9])${name}(?![a-z0-9])`, 'g');
+  const text = (value: string) => value.replaceAll(inText, 'NAME');
+  const command = (value: string) =>
+    value
+      .replaceAll(/\S+\.ya?ml\b/g, 'FILE')
+      .replaceAll(/(?<= -n )\S+/g, 'NAMESPACE')
+      .replaceAll(/(?<= )\S+/g, (word) => (word === 'cdk8s-redis-sentinel' ? word : word.replaceAll(asWord, 'NAME')));
+  const finding = ({ field, message, advice, commands, ...rest }: DiffFinding): DiffFinding => ({
+    ...rest,
+    field: text(field),
+    message: text(message),
+    advice: advice && text(advice),
+    commands: commands?.map(command),
+  });
+  // Changed objects affect the grouping only if the output lists them, which it does for a change without findings.
+  const isShown = change === 'changed' && findings.length === 0;
+  const names = (list: readonly string[]) =>
+    isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];
+  return {
+    change,
+    verdict: verdict && { ...verdict, forecast: text(verdict.forecast) },
+    findings: findings.map(finding),
+    objects: { new: names(objects.new), changed: names(objects.changed), gone: names(objects.gone) },
+  };
+}
+
+/**
+ * Formats the topology IDs in `members` as a short list, folder by folder: `prod/*`, `prod/* except shop` or
+ * `prod/shop, prod/mail`. Returns the word "all" if `members` includes every topology.
+ */
+function membersText(members: readonly string[], all: readonly string[]): string {
+  if (members.length === all.length) return 'all';
+  const folders = [...new Set(members.map((id) => posix.dirname(id)))];
+  const parts = folders.map((folder) => {
+    const siblings = all.filter((id) => posix.dirname(id) === folder);
+    const included = siblings.filter((id) => members.includes(id));
+    const excluded = siblings.filter((id) => !members.includes(id)).map((id) => posix.basename(id));
+    if (included.length < MIN_GROUP_SIZE || excluded.length >= included.length) return included.join(', ');
+    return `${posix.join(folder, '*')}${excluded.length > 0 ? ` except ${excluded.join(', ')}` : ''}`;
+  });
+  return parts.join('; ');
 }

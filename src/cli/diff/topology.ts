@@ -1,5 +1,10 @@
+import type { Container } from 'kubernetes-types/core/v1.js';
+import { SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { Names } from '../../contract/names.js';
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
+import type { Workload } from '../shared/kubernetes.js';
+import { listed } from '../shared/phrases.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
 import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
@@ -133,4 +138,188 @@ function describeEngineChange(to: string, from: string): string | RuleFinding {
 /** Returns the major and minor version, such as `8.2`. These two numbers determine the format of the data files. */
 function lineOf(version: string): string {
   return version.split('.').slice(0, 2).join('.');
+}
+
+const RESTORE_IN_PLACE = 'To replace the data of a running topology, run `cdkrs restore`';
+
+const LOADS_NOTHING: RuleFinding = {
+  kind: 'danger',
+  message:
+    '`restore` and `migrateFrom` only load data into a new topology. The existing topology keeps its data, and nothing is loaded',
+  advice: `To load the data, create a topology with another name. ${RESTORE_IN_PLACE}`,
+};
+
+/**
+ * The `diff` rules for the keys that connect a topology to another copy of its data. The manifests do not show which
+ * side accepts writes, so the removal of such a key is always reported as dangerous.
+ */
+export const DATA_SOURCES: readonly DiffRule[] = [
+  {
+    area: 'topology',
+    field: 'agent STANDBY',
+    read: (topology) => topology.setting('STANDBY'),
+    describe: (to) => {
+      if (to === 'yes') return 'The topology becomes one site of an active-standby pair';
+      const risk =
+        to === 'no'
+          ? 'The site leaves its pair. If the other site is promoted later, both sites accept writes. A standby stays read-only'
+          : '`standbyOf` is removed. The servers of an active site refuse to start without it, and a standby stops receiving data. A site that has lost its volumes starts empty and accepts writes';
+      const advice = 'First make this site the active one, and uninstall the other site. Then keep `standbyOf: none`';
+      return { kind: 'danger', message: risk, advice: `${advice}. See docs/disaster-recovery.md#remove-a-standby` };
+    },
+  },
+  keyRule('migrateFrom', (topology) => moverDirection(topology) === 'from', LOADS_NOTHING, {
+    message:
+      'Before the cutover, the topology then stays read-only. After it, the source is no longer kept in sync or read-only, so you cannot roll back',
+    advice: 'Apply this only after the cutover. See docs/migration.md#finish-the-migration',
+  }),
+  keyRule('migrateTo', (topology) => moverDirection(topology) === 'to', 'A mover copies the data to `migrateTo`', {
+    message:
+      'Before the cutover, the target then stops receiving writes. After it, this topology stays read-only with outdated data, and you cannot roll back',
+    advice: 'To keep using this topology, roll back first. See docs/migration.md#migrate-out-of-a-topology',
+  }),
+  keyRule('restore', isRestored, LOADS_NOTHING, {
+    message:
+      'An unfinished restore can then leave the topology read-only. After a loss of all volumes, the topology starts empty instead of loading the backup',
+    advice: 'You can keep `restore` in the file. Otherwise, first check with `cdkrs status` that it has finished',
+  }),
+];
+
+function keyRule(
+  key: string,
+  isSet: (topology: TopologyManifest) => boolean,
+  added: string | RuleFinding,
+  removed: RuleFinding,
+): DiffRule {
+  return {
+    area: 'topology',
+    field: key,
+    read: (topology) => (isSet(topology) ? 'set' : undefined),
+    describe: (to) =>
+      to ? added : { ...removed, kind: 'danger', message: `\`${key}\` is removed. ${removed.message}` },
+  };
+}
+
+function moverDirection(topology: TopologyManifest): string | undefined {
+  const [mover] = topology.workload('mover')?.spec.template.spec.containers ?? [];
+  return mover?.env?.find(({ name }) => name === 'DIRECTION')?.value;
+}
+
+/** Whether the servers wait for data that neither a mover nor another site provides. Jobs are not read from a cluster. */
+function isRestored(topology: TopologyManifest): boolean {
+  return topology.setting('RECEIVE') === 'yes' && topology.setting('STANDBY') !== 'yes' && !moverDirection(topology);
+}
+
+/** The `diff` rules for changes that Kubernetes accepts, but that work as intended only on a new topology. */
+export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
+  {
+    area: 'topology',
+    field: `Job FOLDER, ${SELECTOR_VARIABLE}`,
+    read(topology) {
+      const [job] = jobsWith(topology, SELECTOR_VARIABLE);
+      return job && `${variableOf(job, 'FOLDER')} ${variableOf(job, SELECTOR_VARIABLE)}`;
+    },
+    describe: ifBoth(() => ({
+      kind: 'danger',
+      message:
+        '`restore` selects another backup. If the earlier restore has already finished, this backup is not loaded',
+      advice: RESTORE_IN_PLACE,
+    })),
+  },
+  {
+    area: 'topology',
+    field: 'Job PASSWORD_LENGTH',
+    read: (topology) => variableOf(passwordJobOf(topology), 'PASSWORD_LENGTH'),
+    describe: ifBoth((to) => ({
+      kind: 'danger',
+      message: `The password is generated only once, so the new length of ${to} characters has no effect`,
+      advice: 'To change the password, see "Rotate passwords" in docs/day-2.md',
+    })),
+  },
+  {
+    area: 'topology',
+    field: 'Job SECRET_KEY',
+    read: (topology) => userKeysOf(topology).join(' '),
+    describe(_, __, { before, after }) {
+      const { secret } = new Names(after.name);
+      const existed = volumesOf(before).some((volume) => volume.secret?.secretName === secret);
+      const added = userKeysOf(after).filter((key) => !userKeysOf(before).includes(key));
+      if (!passwordJobOf(after) || !existed || added.length === 0) return;
+      return {
+        kind: 'danger',
+        message: `The Secret ${secret} is generated only once, so it gets no password for ${listed(added)}`,
+        advice: 'Add each missing key before you apply',
+        commands: added.map(
+          (key) => `kubectl patch secret ${secret} -p '{"stringData":{"${key}":"'"$(openssl rand -hex 32)"'"}}'`,
+        ),
+      };
+    },
+  },
+  {
+    area: 'volumes',
+    field: 'StatefulSet spec.template.spec.securityContext.runAsUser',
+    read: (topology) => securityContextOf(topology)?.runAsUser?.toString(),
+    describe(to, from, { before, after }) {
+      const hasVolumes = after.setting('PERSISTENT') !== 'no';
+      // The kubelet updates the group permissions of existing files only if `fsGroup` changes.
+      const keepsGroup = securityContextOf(before)?.fsGroup === securityContextOf(after)?.fsGroup;
+      if (!to || !from || !hasVolumes || !keepsGroup) return;
+      return {
+        kind: 'danger',
+        outcome: 'stalled',
+        message: `The servers run as user ${to}, but only user ${from} can read the files on their volumes`,
+        advice: 'Change `pod.securityContext.fsGroup` too, so that Kubernetes updates the permissions',
+      };
+    },
+  },
+  {
+    area: 'topology',
+    field: 'redis.conf loadmodule',
+    read: (topology) => modulesOf(topology).join(' '),
+    describe(_, __, { before, after }) {
+      const removed = modulesOf(before).filter((module) => !modulesOf(after).includes(module));
+      if (removed.length === 0) return;
+      return {
+        kind: 'danger',
+        message: `Servers no longer load ${listed(removed)}. A server cannot load data that still contains a removed module's data types`,
+        advice: "First delete the module's keys and indexes, and run `BGREWRITEAOF` on every server",
+      };
+    },
+  },
+];
+
+/** Returns the Job containers that set the environment variable `variable`. Init containers are left out. */
+function jobsWith({ objects }: TopologyManifest, variable: string): Container[] {
+  return (objects.filter(({ kind }) => kind === 'Job') as Workload[])
+    .flatMap(({ spec }) => spec.template?.spec?.containers ?? [])
+    .filter((container) => variableOf(container, variable) !== undefined);
+}
+
+function variableOf(container: Container | undefined, name: string): string | undefined {
+  return container?.env?.find((variable) => variable.name === name)?.value;
+}
+
+function passwordJobOf(topology: TopologyManifest): Container | undefined {
+  const { secret } = new Names(topology.name);
+  return jobsWith(topology, 'SECRET_NAME').find((job) => variableOf(job, 'SECRET_NAME') === secret);
+}
+
+/** Returns the keys of the topology's own Secret that hold the passwords of ACL users. */
+function userKeysOf(topology: TopologyManifest): string[] {
+  return volumesOf(topology)
+    .flatMap(({ projected }) => projected?.sources ?? [])
+    .flatMap(({ secret }) => (secret?.name === new Names(topology.name).secret ? (secret?.items ?? []) : []))
+    .map(({ key }) => key);
+}
+
+function volumesOf(topology: TopologyManifest) {
+  return topology.workload('server')?.spec.template.spec.volumes ?? [];
+}
+
+function securityContextOf(topology: TopologyManifest) {
+  return topology.workload('server')?.spec.template.spec.securityContext;
+}
+
+function modulesOf(topology: TopologyManifest): string[] {
+  return topology.configuration('redis.conf').flatMap((line) => /^loadmodule (\S+)/.exec(line)?.[1] ?? []);
 }

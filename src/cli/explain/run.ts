@@ -8,7 +8,7 @@ import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
 import type { explainCommand } from '../commands/local.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
-import { printResult } from '../shared/print.js';
+import { printResult } from '../shared/terminal.js';
 
 /** The documentation of one key of a topology file, as `explain` shows it. */
 export interface Explanation {
@@ -62,7 +62,7 @@ export function explain(key: string): Explanation {
 }
 
 /** The top-level keys and their summaries, grouped by topic. */
-export function groups() {
+function groups() {
   return GROUPS.map(({ title, keys }) => ({ title, keys: summaries(keys) }));
 }
 
@@ -75,7 +75,7 @@ export function allKeys(): string[] {
   return pathsOf(topologyKeys.entries).map((path) => path.join('.'));
 }
 
-export function explanationText({ key, meaning, type, default: byDefault, example, keys }: Explanation): string {
+function explanationText({ key, meaning, type, default: byDefault, example, keys }: Explanation): string {
   return [
     `${key}: ${meaning}`,
     '',
@@ -87,7 +87,7 @@ export function explanationText({ key, meaning, type, default: byDefault, exampl
   ].join('\n');
 }
 
-export function groupsText(): string {
+function groupsText(): string {
   const rows = groups().flatMap(({ title, keys }) => [
     '',
     title,

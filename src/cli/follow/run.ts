@@ -1,12 +1,12 @@
 import { describeReplacement } from '../../contract/replacement.js';
 import type { followCommand } from '../commands/recovery.js';
-import { summarizeSite } from '../promote/plan.js';
-import { BridgePod, progressTo } from '../shared/bridge-pod.js';
+import { summarizeSite } from '../promote/run.js';
 import type { OptionsOf } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
+import { BridgePod, progressTo } from '../shared/feeder-pod.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { withSteps } from '../shared/progress.js';
 import { targetOf } from '../shared/target.js';
+import { withSteps } from '../shared/terminal.js';
 
 export async function run(operand: string, options: OptionsOf<typeof followCommand>): Promise<void> {
   const { json, yes, skipDump = false } = options;

@@ -6,10 +6,9 @@ import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
 import type { initCommand } from '../commands/local.js';
 import { CHARTS, nearestBaseFiles } from '../shared/charts.js';
-import type { OptionsOf } from '../shared/command.js';
-import { PACKAGE_DIR } from '../shared/package-dir.js';
-import { printResult, wrapped } from '../shared/print.js';
-import { asInvoked } from '../shared/suggested.js';
+import { type OptionsOf, PACKAGE_DIR } from '../shared/command.js';
+import { asInvoked } from '../shared/kubectl.js';
+import { printResult, wrapped } from '../shared/terminal.js';
 
 /** The settings in a new topology file. Only those with `isEnabled` are active. The others are commented out. */
 const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly isEnabled?: true }[] = [

@@ -5,7 +5,7 @@ import { checksums, RELEASE_DIR } from '../../contract/release.js';
 import { IMAGES } from '../../contract/versions/images.js';
 import type { exportProgramsCommand } from '../commands/local.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
-import { printResult } from '../shared/print.js';
+import { printResult } from '../shared/terminal.js';
 
 /**
  * Writes the Docker build context of an image for `images.programs`. The folder is created atomically.

@@ -4,12 +4,11 @@ import { RELEASE_FILES, releaseDigest } from '../../constructs/kube/release-file
 import { CONFIG_DIR, PROGRAM_DIR } from '../../contract/paths.js';
 import { INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
 import type { verifyProgramsCommand } from '../commands/operations.js';
-import type { OptionsOf } from '../shared/command.js';
-import { EXIT } from '../shared/exit-codes.js';
+import { EXIT, type OptionsOf } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { configMapsIn, containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
-import { print, printJson } from '../shared/print.js';
 import { type Target, targetOf } from '../shared/target.js';
+import { print, printJson } from '../shared/terminal.js';
 
 /** The result of checking one program file against this release, or an error from reading the files. */
 export interface ProgramCheck {
@@ -45,7 +44,7 @@ export async function run(operand: string, options: OptionsOf<typeof verifyProgr
  * that new pods of its workloads would mount.
  * @throws Error if the topology does not exist
  */
-export async function checkPrograms({ name, kubectl: kubectlProps }: Target): Promise<ProgramCheck[]> {
+async function checkPrograms({ name, kubectl: kubectlProps }: Target): Promise<ProgramCheck[]> {
   const kubectl = new Kubectl(kubectlProps);
   const objects = await kubectl.listTopology('pods,statefulsets,deployments,cronjobs', name);
   if (!objects.some(({ kind }) => kind === 'StatefulSet')) {

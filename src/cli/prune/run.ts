@@ -12,12 +12,12 @@ import {
   kubectlName,
   type Pod,
   podSpecsIn,
+  referencesOf,
   type Workload,
 } from '../shared/kubernetes.js';
-import { printResult } from '../shared/print.js';
 import { noSuchTopology, type Target, targetOf } from '../shared/target.js';
-import { isPrunable, leftoversIn } from '../status/leftovers.js';
-import { referencesOf } from '../status/references.js';
+import { printResult } from '../shared/terminal.js';
+import { isPrunable, leftoversIn } from '../status/objects.js';
 
 export async function run(operand: string, options: OptionsOf<typeof pruneCommand>): Promise<void> {
   const { json, dryRun = false } = options;
@@ -33,7 +33,7 @@ export async function run(operand: string, options: OptionsOf<typeof pruneComman
  * Deletes the ConfigMaps and Jobs of a topology's earlier revisions, and returns their names.
  * @throws Error if the topology does not exist, or is being updated
  */
-export async function pruneInCluster({ name, kubectl: place }: Target, isDryRun: boolean) {
+async function pruneInCluster({ name, kubectl: place }: Target, isDryRun: boolean) {
   const kubectl = new Kubectl(place);
   // The candidates are listed first, so that none is newer than the StatefulSet that decides whether it is current.
   const candidates = await kubectl.listTopology('configmaps,jobs', name);

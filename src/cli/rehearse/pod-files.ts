@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path';
 import type { ConfigMapProjection, Container as ContainerSpec, KeyToPath, Volume } from 'kubernetes-types/core/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { configMapsIn } from '../shared/kubernetes.js';
+import type { Modules } from './binaries.js';
 import { contentOf, type IssuedCertificate } from './certificates.js';
 import { type PodPlan, type RehearsedManifest, SERVER_CONFIGURATION, secretsIn } from './manifest.js';
-import type { Modules } from './modules.js';
 
 type MountedFile = [name: string, content: string | Buffer];
 

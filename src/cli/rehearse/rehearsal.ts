@@ -3,14 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
 import { onExit } from '../shared/interrupt.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { type Assembly, assemble } from './assembly.js';
+import { type Assembly, assemble, type RehearsalOptions } from './assembly.js';
 import type { EngineName } from './binaries.js';
 import type { CertificateAuthority } from './certificates.js';
 import type { LocalContainer } from './container.js';
-import type { RehearsalOptions } from './options.js';
 import type { LocalPod } from './pod.js';
-import { type ProcessInfo, signalAll } from './processes.js';
-import { disown } from './sweep.js';
+import { disown, type ProcessInfo, signalAll } from './processes.js';
 import { COMMAND_TIMEOUT_MS, RehearsalView } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
 import { alignColumns, alignRow } from '../../contract/table.js';
 import type { VerificationEvent } from '../../contract/verification.js';
-import { inSeconds } from '../diff/phrases.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import type { RehearsalOptions } from './options.js';
+import { inSeconds } from '../shared/phrases.js';
+import type { RehearsalOptions } from './assembly.js';
 import { Rehearsal } from './rehearsal.js';
 import type { Writer } from './writer.js';
 

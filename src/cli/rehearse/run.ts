@@ -4,8 +4,7 @@ import { filesOf } from '../shared/charts.js';
 import type { OptionsOf } from '../shared/command.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';
-import { printJson } from '../shared/print.js';
-import { withProgress } from '../shared/progress.js';
+import { printJson, withProgress } from '../shared/terminal.js';
 
 export async function run(file: string, { keep, json }: OptionsOf<typeof rehearseCommand>): Promise<number> {
   // The rehearsal is a separate bundle, which is loaded only for this command.
@@ -25,7 +24,7 @@ export async function run(file: string, { keep, json }: OptionsOf<typeof rehears
  * Synthesizes a topology file for a local run. Leaves out the init containers that copy files from images, because a
  * local run has no images.
  */
-export function localObjects(file: string): readonly KubeObject[] {
+function localObjects(file: string): readonly KubeObject[] {
   const [topology] = loadTopologies(filesOf([file]));
   if (!topology) return [];
   const { shell: _shell, programs: _programs, ...images } = topology.props.images ?? {};

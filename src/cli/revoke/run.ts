@@ -7,9 +7,8 @@ import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { isRolledOut, type Pod, type Workload } from '../shared/kubernetes.js';
-import { printResult } from '../shared/print.js';
-import { withProgress } from '../shared/progress.js';
 import { type Target, targetOf } from '../shared/target.js';
+import { printResult, withProgress } from '../shared/terminal.js';
 import { membersOf } from '../status/observe.js';
 import { isReady } from '../status/pod-problem.js';
 
@@ -38,7 +37,7 @@ export async function run(operand: string, options: OptionsOf<typeof revokeComma
 }
 
 /** Reads a password from a file. A final line break is ignored. */
-export async function readPassword(file: string): Promise<string> {
+async function readPassword(file: string): Promise<string> {
   const content = await readFile(file, 'utf8').catch(({ message }: Error) => {
     throw new UsageError(`--password-file cannot be read: ${message}`);
   });
@@ -52,7 +51,7 @@ export async function readPassword(file: string): Promise<string> {
  * not be enough, because connections that have logged in with it would stay open.
  * @throws Error if a pod may still accept the password
  */
-export async function revokeInCluster({ name, kubectl: place }: Target, options: RevokeOptions) {
+async function revokeInCluster({ name, kubectl: place }: Target, options: RevokeOptions) {
   const { password, isConfirmed, report } = options;
   const kubectl = new Kubectl(place);
   // A wrong name or namespace must fail at once, instead of after the timeout.

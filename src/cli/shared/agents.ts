@@ -1,3 +1,4 @@
+import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { ObservedPod } from '../status/observation.js';
 import { AGENT, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
@@ -86,4 +87,21 @@ export async function runInAgent<T>(
   }
   const [message] = stderr.trim().split('\n');
   throw new Error(`${pod}: ${timedOut ? 'the agent did not reply in time' : message || `exit status ${code}`}`);
+}
+
+/**
+ * Returns the ID and state of each server's data set, as reported by its agent. Each data set has its own folder of
+ * backups. Servers whose agent did not reply are left out.
+ */
+export function incarnationsOf(pods: readonly ObservedPod[]): IncarnationStatus[] {
+  return pods.flatMap(({ component, agent }) => (component === 'server' && agent?.incarnation) || []);
+}
+
+/**
+ * Returns the ID of the running topology's data set, under which its backups are stored. Undefined if no agent
+ * reports an ID, or if the agents disagree.
+ */
+export function runningId(pods: readonly ObservedPod[]): string | undefined {
+  const [id, ...others] = new Set(incarnationsOf(pods).flatMap((status) => status.id ?? []));
+  return others.length === 0 ? id : undefined;
 }

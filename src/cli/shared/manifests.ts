@@ -2,9 +2,13 @@ import { App, Chart } from 'cdk8s';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { RedisSentinel } from '../../constructs/topology/redis-sentinel.js';
 import { topologyWarnings } from '../../constructs/topology/warnings.js';
+import { LAST_CHECKED } from '../../contract/versions/advisories.js';
+import { outdatedImages } from '../../contract/versions/outdated.js';
 import type { LoadedTopology } from '../../topology-file/load.js';
 import { idOf } from './charts.js';
-import type { KubeObject } from './kubernetes.js';
+import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
+import { today } from './phrases.js';
+import { printError } from './terminal.js';
 
 /** The Kubernetes objects of one topology, before they are written in an output format. */
 export interface ManifestFile {
@@ -48,4 +52,35 @@ function topologyObjects(props: NamedProps): readonly KubeObject[] {
   const chart = new Chart(new App(), props.name, { namespace: props.namespace });
   new RedisSentinel(chart, 'topology', props);
   return chart.toJson();
+}
+
+/**
+ * Returns one warning for each image in the manifests that is outdated on the date `today`. The same manifests can
+ * therefore produce different warnings on different days.
+ * @param today the date as YYYY-MM-DD
+ */
+function imageWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects'>[], today: string): string[] {
+  const sourcesByWarning = new Map<string, string[]>();
+  for (const { source, objects } of manifests) {
+    for (const { image, message, remedy } of outdatedImages(objects.flatMap(imagesOf), today)) {
+      const warning = `${image}: ${message} (as known on ${LAST_CHECKED}): ${remedy}`;
+      sourcesByWarning.set(warning, [...(sourcesByWarning.get(warning) ?? []), source]);
+    }
+  }
+  return [...sourcesByWarning].map(
+    ([warning, [first, ...others]]) =>
+      `warning: ${first}${others.length > 0 ? ` and ${others.length} more` : ''}: ${warning}`,
+  );
+}
+
+function imagesOf(object: KubeObject): string[] {
+  return containersOf((object as Partial<Workload>).spec?.template?.spec).flatMap(({ image }) => image ?? []);
+}
+
+/** Prints the warnings about the topologies' settings and images on standard error. */
+export function printWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects' | 'warnings'>[]): void {
+  for (const { source, warnings } of manifests) {
+    for (const warning of warnings) printError(`warning: ${source}: ${warning}`);
+  }
+  for (const warning of imageWarnings(manifests, today())) printError(warning);
 }

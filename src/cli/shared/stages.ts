@@ -1,6 +1,6 @@
 import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
 import { agentVariableOf, type Workload } from './kubernetes.js';
-import { readSummary } from './summary.js';
+import { readSummary } from './target.js';
 
 /** A feature that a running topology turns on or off in stages, so that old and new pods stay compatible. */
 export interface StagedFeature {

@@ -1,10 +1,15 @@
 import { basename } from 'node:path';
+import { stringify } from 'yaml';
+import type { ClientFacts } from '../../constructs/access/client-facts.js';
+import { clientFacts } from '../../constructs/topology/client-settings.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
-import { loadTopology } from '../../topology-file/load.js';
-import { isName, namespaceOfTopology, outputFolderOf } from './charts.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { SUMMARY_ANNOTATION, SUMMARY_VERSION, type TopologySummary } from '../../constructs/topology/summary.js';
+import { loadTopology, parseTopology, standaloneText } from '../../topology-file/load.js';
+import { fileOfTopology, isName, namespaceOfTopology, outputFolderOf } from './charts.js';
 import { UsageError } from './command.js';
-import type { KubectlProps } from './kubectl.js';
-import type { KubeObject } from './kubernetes.js';
+import { Kubectl, type KubectlProps } from './kubectl.js';
+import { isServerSet, type KubeObject } from './kubernetes.js';
 import { serverSetAt } from './manifest-input.js';
 
 /** The topology that a command acts on, with its kubectl context and namespace. */
@@ -57,4 +62,69 @@ export function clusterOf({
 
 export function noSuchTopology(name: string): Error {
   return new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
+}
+
+/**
+ * Reads the summary of a topology's settings, which is stored as a JSON annotation on the servers' StatefulSet.
+ * @throws Error if the annotation is missing, or is not in this release's format
+ */
+export function readSummary({ metadata }: KubeObject): TopologySummary {
+  let summary: TopologySummary | undefined;
+  try {
+    summary = JSON.parse(metadata.annotations?.[SUMMARY_ANNOTATION] ?? '');
+  } catch {
+    // A missing annotation and a damaged one have the same fix.
+  }
+  if (summary?.version === SUMMARY_VERSION) return summary;
+  throw new Error(
+    `The StatefulSet ${metadata.name} has no annotation ${SUMMARY_ANNOTATION} that this release can read. ` +
+      'Synthesize the manifests with the same release as this command, or pass the topology file.',
+  );
+}
+
+/**
+ * Returns a running topology's objects of the given comma-separated kinds, and its servers' StatefulSet.
+ * @throws Error if the topology is not in the namespace
+ */
+export async function runningObjects({ name, kubectl }: Target, kinds = 'statefulsets') {
+  const objects = await new Kubectl(kubectl).listTopology(kinds, name);
+  const serverSet = objects.find(isServerSet);
+  if (serverSet) return { objects, serverSet };
+  throw noSuchTopology(name);
+}
+
+/** A topology from a topology file, from manifests or from a cluster. */
+export interface TopologyInput {
+  /**
+   * The topology's settings. If they come from manifests or a cluster, only the settings for failover and for the proxy
+   * sidecar are known. All other settings then have their default values.
+   */
+  readonly settings: TopologySettings;
+  readonly client: ClientFacts;
+  /** Returns the YAML text of a topology file that produces `settings`. */
+  text(): string;
+}
+
+/**
+ * Loads a topology from a command-line argument: a topology file, a name in charts/, or generated manifests.
+ * @param cluster if set, the settings are read from the running topology in this cluster instead
+ * @throws TopologyFileError, UsageError, or kubectl's error
+ */
+export async function resolveTopology(operand: string, cluster?: KubectlProps): Promise<TopologyInput> {
+  const serverSet = cluster ? (await runningObjects(targetOf(operand, cluster))).serverSet : serverSetAt(operand);
+  if (serverSet) return summarized(serverSet);
+  const file = isName(operand) ? fileOfTopology(operand) : operand;
+  const { settings } = loadTopology(file);
+  return { settings, client: clientFacts(settings), text: () => standaloneText(file) };
+}
+
+/**
+ * Rebuilds a topology's settings from the summary annotation on its servers' StatefulSet.
+ * @throws TopologyFileError if the settings are invalid in this release
+ */
+export function summarized(serverSet: KubeObject): TopologyInput {
+  const { topology, client } = readSummary(serverSet);
+  const text = stringify(topology, { lineWidth: 0 });
+  const { settings } = parseTopology(`<summary of ${serverSet.metadata.name}>`, text, { named: false });
+  return { settings, client, text: () => text };
 }

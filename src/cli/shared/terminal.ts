@@ -1,4 +1,57 @@
-import { fstatSync } from 'node:fs';
+import { fstatSync, writeSync } from 'node:fs';
+
+/**
+ * Writes a line to standard output. Avoids `console.log`, whose first call is slow because it initializes
+ * `process.stdout`.
+ */
+export function print(text: string): void {
+  printBytes(Buffer.from(`${printable(text)}\n`));
+}
+
+export function printError(text: string): void {
+  console.error(printable(text));
+}
+
+export function printBytes(bytes: Buffer): void {
+  let written = 0;
+  try {
+    while (written < bytes.length) written += writeSync(1, bytes, written);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    // EAGAIN means that a non-blocking pipe is full, so let the stream write the rest. EPIPE means that the reader,
+    // such as `head`, has exited.
+    if (code === 'EAGAIN') process.stdout.write(bytes.subarray(written));
+    else if (code !== 'EPIPE') throw error;
+  }
+}
+
+export function printJson(value: unknown): void {
+  print(JSON.stringify(value, undefined, 2));
+}
+
+/** Prints a command's result: `data` with `--json`, and `text` otherwise. */
+export function printResult(json: boolean | undefined, data: unknown, text: string): void {
+  if (json) printJson(data);
+  else print(text);
+}
+
+/** The line width of wrapped output, in characters. */
+export const WIDTH = 100;
+
+/** Breaks a text into lines of at most `width` characters. All lines but the first start with `indent`. */
+export function wrapped(text: string, width: number, indent = ''): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(' ')) {
+    if (line !== '' && line.length + 1 + word.length > width) {
+      lines.push(line);
+      line = `${indent}${word}`;
+    } else {
+      line = line === '' ? word : `${line} ${word}`;
+    }
+  }
+  return [...lines, line];
+}
 
 /** A file descriptor: 1 for standard output, 2 for standard error. */
 export type Stream = 1 | 2;
@@ -60,4 +113,83 @@ export function progressLine(): { show(text: string): void; clear(): void } {
     show: (text) => process.stderr.write(`\r${printable(text)}\x1b[K`),
     clear: () => process.stderr.write('\r\x1b[K'),
   };
+}
+
+/** Moves the cursor to the start of the line and erases the line. */
+const CLEAR_LINE = '\r\x1b[K';
+const SECOND_MS = 1000;
+
+export interface ProgressOptions {
+  /** Whether to show a counter of the seconds since the last printed line. @default onTerminal() */
+  readonly live?: boolean;
+  /** Writes to the terminal if `live` is true. @default - standard output */
+  readonly write?: (text: string) => void;
+}
+
+/**
+ * Runs `work` with a function that prints progress lines. On a terminal, a counter shows the seconds since the last
+ * line.
+ * @param json if true, no progress is printed, because standard output is reserved for the JSON result
+ */
+export async function withProgress<T>(
+  json: boolean | undefined,
+  work: (report: (line: string) => void) => Promise<T>,
+): Promise<T> {
+  if (json) return work(() => {});
+  const progress = new Progress();
+  return work(progress.print).finally(() => progress.end());
+}
+
+/** Runs a command whose only result is its progress. With `json`, all progress lines are printed together at the end. */
+export async function withSteps(json: boolean | undefined, work: (report: (line: string) => void) => Promise<void>) {
+  if (!json) return withProgress(json, work);
+  const steps: string[] = [];
+  await work((step) => steps.push(step));
+  printJson({ done: true, steps });
+}
+
+/**
+ * Prints the progress of a long command. On a terminal, a counter below the last line shows the seconds since that line
+ * was printed. Without a terminal, there is no counter.
+ */
+export class Progress {
+  private readonly live: boolean;
+  private readonly write: (text: string) => void;
+  private since = Date.now();
+  private shown = false;
+  private readonly timer?: NodeJS.Timeout;
+
+  constructor({ live = onTerminal(), write }: ProgressOptions = {}) {
+    this.live = live;
+    this.write = write ?? ((text) => printBytes(Buffer.from(text)));
+    if (!live) return;
+    this.timer = setInterval(() => this.show(), SECOND_MS);
+    // The timer must not keep the process alive.
+    this.timer.unref();
+  }
+
+  readonly print = (line: string): void => {
+    this.clear();
+    this.since = Date.now();
+    if (this.live) this.write(`${printable(line)}\n`);
+    else print(line);
+  };
+
+  end(): void {
+    clearInterval(this.timer);
+    this.clear();
+  }
+
+  private show(): void {
+    const seconds = Math.round((Date.now() - this.since) / SECOND_MS);
+    // An open prompt has put the terminal into raw mode, and its line must not be overwritten.
+    if (seconds < 2 || process.stdin.isRaw) return;
+    this.write(`${CLEAR_LINE}… ${seconds} s`);
+    this.shown = true;
+  }
+
+  private clear(): void {
+    if (this.shown) this.write(CLEAR_LINE);
+    this.shown = false;
+  }
 }

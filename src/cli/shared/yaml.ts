@@ -1,5 +1,5 @@
 import { type ScalarTag, stringify } from 'yaml';
-import { printBytes, printJson } from './print.js';
+import { printBytes, printJson } from './terminal.js';
 
 /**
  * Matches strings such as `0o17` and `9e_1`, so that they get quoted. YAML 1.1 reads them as strings, but the Go parser

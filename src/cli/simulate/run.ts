@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { nearest } from '../../constructs/schema/nearest.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { alignColumns } from '../../contract/table.js';
 import type { NamedFault } from '../../simulator/scenarios/catalogue/fault.js';
 import { CATALOGUE, FAULT_NAMES, findFault } from '../../simulator/scenarios/catalogue.js';
-import { alignColumns } from '../../contract/table.js';
 import type { JobProgress, SimulationJob } from '../../simulator/scenarios/job.js';
 import type { ClusterSize } from '../../simulator/scenarios/placement.js';
 import type { Shape } from '../../simulator/scenarios/shape.js';
@@ -15,13 +15,10 @@ import { parseSeeds } from '../../simulator/seeds.js';
 import { parseTopology } from '../../topology-file/load.js';
 import type { simulateCommand } from '../commands/local.js';
 import { isName, pathOf } from '../shared/charts.js';
-import { type OptionsOf, UsageError } from '../shared/command.js';
+import { type OptionsOf, PACKAGE_DIR, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
-import { PACKAGE_DIR } from '../shared/package-dir.js';
-import { printResult } from '../shared/print.js';
-import { clusterOf } from '../shared/target.js';
-import { onTerminal, progressLine } from '../shared/terminal.js';
-import { resolveTopology, type TopologyInput } from '../shared/topology-input.js';
+import { clusterOf, resolveTopology, type TopologyInput } from '../shared/target.js';
+import { onTerminal, printResult, progressLine } from '../shared/terminal.js';
 
 /** The faults that are simulated if `--fault` is not given. */
 const DEFAULT_FAULTS = [

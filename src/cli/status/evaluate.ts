@@ -1,17 +1,41 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import type { WorkloadStatus } from '../../contract/workload.js';
 import { isSiteRecord } from '../../contract/writer.js';
-import { type AgentView, type CombinedInfo, infoOf, NO_REPORT, viewOf } from './agent-views.js';
-import { backupFindings, describeBackups } from './backup-findings.js';
-import { conditionFindings } from './condition-findings.js';
-import type { Evaluation, Finding, SentinelRow, ServerRow, StatusVerdict, Wait } from './evaluation.js';
-import { imageFindings, trustFindings, versionFindings } from './findings.js';
-import { leftoverFindings } from './leftovers.js';
-import { objectFindings } from './object-findings.js';
-import type { Observation, ObservedPod } from './observation.js';
-import { passwordFindings, passwordRows, rotationFindings } from './passwords.js';
-import { podFindings, unexplainedPodFindings, waitFindings } from './pod-findings.js';
-import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';
+import { backupFindings, describeBackups } from './backups.js';
+import {
+  asSymptomsOf,
+  type Evaluation,
+  type Finding,
+  NO_SERVERS,
+  rootCauses,
+  type SentinelRow,
+  type ServerRow,
+  type StatusVerdict,
+  type Wait,
+  withTarget,
+} from './evaluation.js';
+import { leftoverFindings, objectFindings } from './objects.js';
+import {
+  type AgentView,
+  type CombinedInfo,
+  infoOf,
+  NO_REPORT,
+  type Observation,
+  type ObservedPod,
+  viewOf,
+} from './observation.js';
+import {
+  conditionFindings,
+  imageFindings,
+  passwordFindings,
+  passwordRows,
+  podFindings,
+  rotationFindings,
+  trustFindings,
+  unexplainedPodFindings,
+  versionFindings,
+  waitFindings,
+} from './pod-findings.js';
 import {
   masterFindings,
   replicaFindings,
@@ -19,13 +43,16 @@ import {
   serverFindings,
   switchoverFindings,
 } from './replication-findings.js';
-import { asSymptomsOf, NO_SERVERS, rootCauses, withTarget } from './root-causes.js';
-import { connectionFindings, deploymentFindings, hairpinFindings, serviceFindings } from './routing-findings.js';
+import {
+  connectionFindings,
+  deploymentFindings,
+  hairpinFindings,
+  serviceFindings,
+  switchedServiceFindings,
+} from './routing-findings.js';
 import { siteFindings, siteOf } from './site.js';
-import { stageFindings } from './stage-findings.js';
-import { switchedServiceFindings } from './switched-services.js';
-import { transferFindings } from './transfer.js';
-import { updateFindings } from './update-risk.js';
+import { incarnationOf, isReceiving, receivingFindings, transferFindings } from './transfer.js';
+import { stageFindings, updateFindings } from './update-findings.js';
 
 /** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {

@@ -1,8 +1,27 @@
-import { INVENTORY_ANNOTATION, type InventoryEntry, parseInventory, referenceOf } from '../../contract/inventory.js';
+import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
+import {
+  HASH_SUFFIX,
+  HASHED_INVENTORY_ANNOTATION,
+  INVENTORY_ANNOTATION,
+  type InventoryEntry,
+  parseInventory,
+  referenceOf,
+} from '../../contract/inventory.js';
+import { COMPONENT, RUN_LABEL, TOPOLOGY } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { Kubectl, RunOptions } from '../shared/kubectl.js';
-import { findObject, type KubeObject, type Pod } from '../shared/kubernetes.js';
-import { referencesOf, templateOf } from './references.js';
+import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
+import {
+  findObject,
+  type KubeObject,
+  kubectlName,
+  type Pod,
+  type Reference,
+  referencesOf,
+  templateOf,
+  type Workload,
+} from '../shared/kubernetes.js';
+import { componentSubject, type Finding, MISSING_WORKLOAD, NO_SERVERS } from './evaluation.js';
+import { isReady } from './pod-problem.js';
 
 /** The Kubernetes objects of a topology. */
 export interface ObservedObjects {
@@ -88,4 +107,240 @@ function withoutValues(object: KubeObject): KubeObject {
   const entries = Object.entries({ ...(data as object), ...(binaryData as object) });
   const keys = entries.filter(([, value]) => value !== '' || kind === 'ConfigMap').map(([key]) => [key, true]);
   return { apiVersion, kind, metadata: { name: metadata.name }, data: Object.fromEntries(keys) };
+}
+
+/** Returns the advice to apply the manifests again. Used if an object is missing or differs from its manifest. */
+export function applyAgain(topology: string): string {
+  return `Apply the manifests again: kubectl apply -f dist/${topology}/`;
+}
+
+/**
+ * Returns the severity of a problem that affects these components. It is `degraded` if they are all backup components,
+ * which do not serve clients, and `error` otherwise.
+ */
+export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
+  return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'error';
+}
+
+export function componentOf({ metadata }: KubeObject): string | undefined {
+  return metadata.labels?.[COMPONENT];
+}
+
+/**
+ * Reports Kubernetes objects that are missing, incomplete or scaled down. `status` lists these problems first, because
+ * they cause most other problems.
+ */
+export function objectFindings(topology: string, seen: ObservedObjects): Finding[] {
+  return [
+    ...missingFindings(topology, seen),
+    ...scaleFindings(topology, seen),
+    ...referenceFindings(topology, seen),
+    ...unreadableFindings(seen),
+  ];
+}
+
+function isMissing(entry: InventoryEntry, { found, unreadable }: ObservedObjects): boolean {
+  return !findObject(found, entry) && unreadable[entry.kind] === undefined;
+}
+
+/** Returns the names of the unready pods of these components. Such pods may be waiting for a missing object. */
+function unreadyPods({ pods }: ObservedObjects, components: readonly (string | undefined)[]): string[] {
+  const affected = pods.filter((pod) => !isReady(pod) && components.includes(componentOf(pod)));
+  return affected.map(({ metadata }) => metadata.name);
+}
+
+function* missingFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
+  const missing = seen.inventory.filter((entry) => isMissing(entry, seen));
+  if (missing.length === 0) return;
+  const namesOf = (...kinds: string[]) => missing.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
+  // An agent does not start until the Services of all server and Sentinel pods resolve in DNS.
+  const blocksAgents = namesOf('Service').some((name) => /-\d+$/.test(name));
+  yield {
+    kind: 'error',
+    message: `${missing.map(({ kind, name }) => `${kind} ${name}`).join(', ')} ${missing.length > 1 ? 'are' : 'is'} missing.`,
+    fix: applyAgain(topology),
+    explains: [
+      ...missing.map(referenceOf),
+      ...namesOf('Service'),
+      ...(namesOf('StatefulSet', 'Deployment').length > 0 ? [MISSING_WORKLOAD] : []),
+      ...(blocksAgents ? unreadyPods(seen, ['server', 'sentinel']) : []),
+    ],
+  };
+}
+
+function* scaleFindings(topology: string, { found, inventory }: ObservedObjects): Generator<Finding> {
+  const isStopped = found.some(({ metadata }) =>
+    metadata.annotations?.[SUMMARY_ANNOTATION]?.includes('"stopped": true'),
+  );
+  for (const workload of found as Workload[]) {
+    const { kind, metadata, spec } = workload;
+    if (kind !== 'StatefulSet' && kind !== 'Deployment') continue;
+    // Each pod of a StatefulSet has its own Service, so counting those Services gives the expected number of pods. A
+    // Deployment may have an autoscaler, so it is reported only if it has 0 replicas.
+    const isMember = ({ kind, name }: InventoryEntry) =>
+      kind === 'Service' && name.replace(/-\d+$/, '') === metadata.name;
+    const members = inventory.filter((entry) => isMember(entry) && entry.name !== metadata.name);
+    const { replicas = 1 } = spec;
+    if (replicas >= Math.max(1, members.length)) continue;
+    const start = isStopped
+      ? "Remove 'stopped' from the topology, then apply or push its manifests."
+      : `kubectl scale statefulset ${metadata.name} --replicas=${members.length}`;
+    yield {
+      kind: severityOf([componentOf(workload)]),
+      message: `${kind} ${metadata.name} is scaled to ${replicas}.`,
+      fix: members.length > 0 ? start : applyAgain(topology),
+      explains: [
+        componentSubject(componentOf(workload)),
+        ...members.slice(replicas).map(({ name }) => name),
+        ...(componentOf(workload) === 'server' && replicas === 0 ? [NO_SERVERS] : []),
+      ],
+    };
+  }
+}
+
+function* referenceFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
+  const uses = seen.found.flatMap((user) => referencesOf(templateOf(user)?.spec).map((one) => ({ ...one, user })));
+  const isSame = (a: InventoryEntry, b: InventoryEntry) => a.kind === b.kind && a.name === b.name;
+  for (const first of uses.filter((use, index) => uses.findIndex((other) => isSame(use, other)) === index)) {
+    const all = uses.filter((use) => isSame(use, first));
+    const reference = { ...first, keys: [...new Set(all.flatMap(({ keys }) => keys))] };
+    const problem = referenceProblem(topology, reference, seen);
+    if (!problem) continue;
+    const components = all.map(({ user }) => componentOf(user));
+    const explains = [...unreadyPods(seen, components), ...components.map(componentSubject)];
+    // `missingFindings` has already reported a missing object that is part of the manifests. In that case, `about`
+    // hides this duplicate finding. It is still yielded, because its `explains` list hides the findings about unready
+    // pods.
+    const isReported = isMissing(first, seen) && seen.inventory.some((entry) => isSame(entry, first));
+    yield {
+      kind: severityOf(components),
+      ...problem,
+      explains,
+      about: isReported ? [referenceOf({ kind: first.kind, name: first.name })] : [],
+    };
+  }
+}
+
+function referenceProblem(topology: string, reference: Reference, seen: ObservedObjects) {
+  const { kind, name, keys } = reference;
+  if (isMissing(reference, seen)) {
+    const message = `${kind} ${name} is missing.`;
+    if (kind === 'Secret') return { message, ...secretFix(topology, reference, seen) };
+    return { message, fix: kind === 'ConfigMap' ? applyAgain(topology) : `Create the ${kind} ${name}.` };
+  }
+  const object = findObject(seen.found, reference);
+  const absent = keys.filter((key) => object && !Object.hasOwn(object.data as object, key));
+  if (absent.length === 0) return undefined;
+  return {
+    message: `${kind} ${name} has no value for the key ${absent.join(', ')}.`,
+    fix: `Add the key: kubectl edit ${kind.toLowerCase()} ${name}`,
+  };
+}
+
+function secretFix(topology: string, { name, keys }: Reference, { inventory }: ObservedObjects) {
+  const has = (kind: string) => inventory.some((entry) => entry.kind === kind && entry.name === name);
+  const issuer = ['ExternalSecret', 'Certificate'].find(has);
+  if (issuer) {
+    return {
+      fix: `Find out why the Secret was not created: kubectl describe ${issuer.toLowerCase()} ${name}`,
+      isTransient: true,
+    };
+  }
+  // The Job that generates a Secret has a Role of the same name.
+  if (has('Role')) {
+    const deleteJob = `kubectl delete job -l ${TOPOLOGY}=${topology},${COMPONENT}=secret`;
+    return { fix: `Generate a new password: ${deleteJob} && kubectl apply -f dist/${topology}/`, isTransient: true };
+  }
+  const files = (keys.length > 0 ? keys : ['KEY']).map((key) => `--from-file=${key}=FILE`);
+  return { fix: `kubectl create secret generic ${name} ${files.join(' ')}` };
+}
+
+/**
+ * Reports the kinds of objects that could not be read. A missing RBAC permission is only a warning, because `status`
+ * would still detect an outage with its test connections.
+ */
+function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding> {
+  const kinds = Object.keys(unreadable).sort();
+  const forbidden = kinds.filter((kind) => isForbidden(unreadable[kind] ?? ''));
+  if (forbidden.length > 0) {
+    yield {
+      kind: 'warning',
+      message: `Some kinds of objects were not checked, because you lack permission to read them: ${forbidden.join(', ')}.`,
+      fix: 'Ask for the `get` permission on them.',
+    };
+  }
+  const [failed] = kinds.filter((kind) => !forbidden.includes(kind));
+  if (failed !== undefined) {
+    const message = `The topology's objects could not be read: ${unreadable[failed]}`;
+    yield { kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' };
+  }
+}
+
+/** The kinds that are searched for leftovers. Kubernetes' `view` role may list all of them. */
+const KINDS =
+  'statefulsets,configmaps,jobs,services,deployments,cronjobs,networkpolicies,poddisruptionbudgets,serviceaccounts,persistentvolumeclaims';
+
+/**
+ * Returns the objects that earlier manifests of a topology created, and that the applied manifests no longer contain.
+ * The servers' StatefulSet lists the current objects. If `objects` has no such list, no object counts as a leftover.
+ */
+export function leftoversIn(topology: string, objects: readonly KubeObject[]): KubeObject[] {
+  const names = new Names(topology);
+  const { annotations = {} } = findObject(objects, { kind: 'StatefulSet', name: names.servers })?.metadata ?? {};
+  const lists = [annotations[INVENTORY_ANNOTATION], annotations[HASHED_INVENTORY_ANNOTATION]];
+  if (!lists.every(Boolean)) return [];
+  const current = parseInventory(lists.join('\n'));
+  const isCurrent = (kind: string, name: string) => current.some((one) => one.kind === kind && one.name === name);
+  return objects.filter(({ kind, metadata: { name, labels = {}, ownerReferences, deletionTimestamp } }) => {
+    if (ownerReferences?.length || deletionTimestamp) return false;
+    // Each pod has a Service of the same name, even while the topology is stopped.
+    if (kind === 'PersistentVolumeClaim')
+      return /^data-.*-\d+$/.test(name) && !isCurrent('Service', name.slice('data-'.length));
+    const isFromCommand = RUN_LABEL in labels;
+    // An overlay that patches a Job also renames it, so such a Job is not in the list.
+    const isRenamed = kind === 'Job' && !HASH_SUFFIX.test(name);
+    return name.startsWith(topology) && !isFromCommand && !isRenamed && !isCurrent(kind, name);
+  });
+}
+
+/** Whether `prune` may delete this leftover. It deletes no object that serves traffic or holds data. */
+export function isPrunable({ kind, metadata, immutable }: KubeObject): boolean {
+  return (kind === 'Job' || (kind === 'ConfigMap' && immutable === true)) && HASH_SUFFIX.test(metadata.name);
+}
+
+/** The leftovers of a topology, or the reason why they could not be listed. */
+export type ObservedLeftovers = readonly KubeObject[] | { readonly error: string };
+
+/** Lists a topology's leftovers in the cluster. Finds none if the user may not list their kinds. */
+export function observeLeftovers(topology: string, kubectl: Kubectl, options: RunOptions): Promise<ObservedLeftovers> {
+  return kubectl.listTopology(KINDS, topology, options).then(
+    (objects) => leftoversIn(topology, objects),
+    ({ message }: Error) => (isForbidden(message) ? [] : { error: message }),
+  );
+}
+
+export function leftoverFindings(topology: string, target: KubectlProps, seen: ObservedLeftovers = []): Finding[] {
+  if ('error' in seen) {
+    const message = `Leftover objects could not be listed: ${seen.error}`;
+    return [{ kind: 'warning', message, fix: 'Run this command again with a longer --timeout.' }];
+  }
+  const isVolume = ({ kind }: KubeObject) => kind === 'PersistentVolumeClaim';
+  const finding = (objects: readonly KubeObject[], what: string, fix: (names: string) => string): Finding[] => {
+    const names = objects.map(kubectlName);
+    return names.length > 0
+      ? [{ kind: 'warning', message: `${what}: ${names.join(', ')}.`, fix: fix(names.join(' ')) }]
+      : [];
+  };
+  const others = seen.filter((object) => !isPrunable(object) && !isVolume(object));
+  return [
+    ...finding(others, 'Left over from removed features', (names) => `kubectl delete ${names}`),
+    ...finding(
+      seen.filter(isVolume),
+      'Left over from removed pods',
+      (names) => `If you no longer need their data, run kubectl delete ${names}`,
+    ),
+    ...finding(seen.filter(isPrunable), 'Left over from earlier revisions', () =>
+      withTargetFlags(target, `cdk8s-redis-sentinel prune ${topology}`),
+    ),
+  ];
 }

@@ -3,22 +3,18 @@ import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
-import { today } from '../shared/image-warnings.js';
-import { inParallel } from '../shared/in-parallel.js';
-import type { Kubectl, RunOptions } from '../shared/kubectl.js';
+import { inParallel, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import { containersOf, findObject, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
+import { today } from '../shared/phrases.js';
 import type { Service } from '../shared/switched-service.js';
 import { noSuchTopology, type Target } from '../shared/target.js';
 import { observeBackups } from './backups.js';
-import { observeLeftovers } from './leftovers.js';
-import { type ObservedObjects, observeObjects } from './objects.js';
+import { type ObservedObjects, observeLeftovers, observeObjects } from './objects.js';
 import type { Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
 import { isReady, podProblem } from './pod-problem.js';
-import { incarnationOf, isReceiving } from './receiving.js';
-import type { ObservedConnections } from './routing-findings.js';
+import { type ObservedConnections, observeSwitchedServices } from './routing-findings.js';
 import { observeBridge } from './site.js';
-import { observeSwitchedServices } from './switched-services.js';
-import { observeTransfer } from './transfer.js';
+import { incarnationOf, isReceiving, observeTransfer } from './transfer.js';
 
 /**
  * The shortest request timeout that `status` uses if `--timeout` is not given. A cluster normally replies within a

@@ -1,7 +1,10 @@
-import type { Finding, Wait } from './evaluation.js';
-import type { ObservedPod, ObservedStatefulSet } from './observation.js';
+import type { Condition } from '../../contract/agent-status.js';
+import { CONDITION_LIST, type ConditionDefinition } from '../../contract/conditions.js';
+import { outdatedImages } from '../../contract/versions/outdated.js';
+import { type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
+import { componentSubject, DAMAGED_DATA, type Finding, type PasswordRow, type Wait } from './evaluation.js';
+import type { AgentView, Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
 import { describePodProblem } from './pod-problem.js';
-import { componentSubject, DAMAGED_DATA } from './root-causes.js';
 
 /** Reports why pods of servers and Sentinels are missing or cannot start. */
 export function* podFindings(pods: readonly ObservedPod[], sets: readonly ObservedStatefulSet[]): Generator<Finding> {
@@ -95,4 +98,135 @@ function groupBy<T extends { readonly pod: string }>(items: readonly T[], keyOf:
     groups.set(keyOf(item), group);
   }
   return [...groups.values()];
+}
+
+/** Stands in for a condition that only a newer agent has. */
+const UNKNOWN_CONDITION: Pick<ConditionDefinition, 'finding' | 'fix' | 'causes'> = {
+  finding: 'error',
+  fix: 'Run the version of this command that created the manifests.',
+};
+
+/** Reports the conditions that the agents publish. Pods with the same condition and reason are listed together. */
+export function conditionFindings(topology: string, pods: readonly ObservedPod[]): Finding[] {
+  const groups = new Map<string, { readonly condition: Condition; readonly names: string[] }>();
+  for (const { name, agent } of pods) {
+    for (const condition of agent?.conditions ?? []) {
+      const key = `${condition.type} ${condition.reason}`;
+      groups.set(key, groups.get(key) ?? { condition, names: [] });
+      groups.get(key)?.names.push(name);
+    }
+  }
+  const rank = ({ type }: Condition) => CONDITION_LIST.findIndex(([other]) => other === type);
+  return [...groups.values()]
+    .sort((a, b) => rank(a.condition) - rank(b.condition))
+    .map(({ condition, names: [pod = '', ...others] }) => {
+      const { type, message } = condition;
+      const { finding, fix, causes = [] } = CONDITION_LIST[rank(condition)]?.[1] ?? UNKNOWN_CONDITION;
+      return {
+        kind: finding,
+        condition: type,
+        message: `${pod}${others.length > 0 ? ` (like ${others.join(', ')})` : ''}: ${message}`,
+        fix: fix.replace(/\bPOD\b/, pod).replace(/\bcdkrs \w+/, `$& ${topology}`),
+        runbook: `docs/runbooks.md#redissentinel${type.toLowerCase()}`,
+        about: [`condition:${type}`],
+        explains: causes.map((symptom) => `condition:${symptom}`),
+      };
+    });
+}
+
+/**
+ * Matches the Kubernetes versions with the bug kubernetes#136910: after a restart, the kubelet loses track of running
+ * sidecars that have a startup probe.
+ */
+const AFFECTED_KUBERNETES_VERSIONS = /^v1\.35\.[0-3](?!\d)/;
+
+/** Reports a Kubernetes version with the sidecar bug kubernetes#136910, which affects only topologies with TLS. */
+export function* versionFindings({ kubernetes = '', pods }: Observation): Generator<Finding> {
+  if (!AFFECTED_KUBERNETES_VERSIONS.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
+  yield {
+    kind: 'error',
+    message: `Kubernetes ${kubernetes} has a bug: once a kubelet has restarted, it no longer restarts a server that crashes.`,
+    fix: 'Upgrade the nodes to 1.35.4 or newer. Until then, delete any pod whose server does not restart.',
+  };
+}
+
+const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';
+
+/**
+ * Reports servers and Sentinels whose TLS certificate is rejected by agents in other pods. Only those agents can detect
+ * the problem, because an agent does not verify the certificate of its own pod.
+ */
+export function* trustFindings(
+  agents: readonly AgentView[],
+  podOf: (address: string, kind: 'server' | 'sentinel') => string,
+): Generator<Finding> {
+  const plan = agents[0]?.known.plan;
+  for (const kind of ['server', 'sentinel'] as const) {
+    for (const address of (kind === 'server' ? plan?.servers : plan?.sentinels) ?? []) {
+      const by = agents.filter(({ known }) => known[`${kind}s`][address]?.contact === 'untrusted');
+      if (by.length === 0) continue;
+      const whose = `The ${kind === 'server' ? 'server' : 'Sentinel'} of ${podOf(address, kind)}`;
+      const who = by.map(({ pod }) => pod.name).join(', ');
+      yield {
+        kind: 'error',
+        message: `${whose} and the agent${by.length > 1 ? 's' : ''} of ${who} reject each other's certificates.`,
+        fix: `A renewed certificate takes up to two minutes to reach all pods. If the error lasts longer, see ${RENEWAL_PAGE}`,
+      };
+    }
+  }
+}
+
+/** Reports outdated images. These are only warnings, because an outdated image still works. */
+export function imageFindings({ images, day }: Observation): Finding[] {
+  return outdatedImages(images, day).map(({ message, remedy }) => ({
+    kind: 'warning',
+    message,
+    fix: `${remedy} ("engine" or "images")`,
+  }));
+}
+
+/** Groups the pods by the state that they report for each password. */
+export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
+  const rows = new Map<string, Map<string, PasswordRow['states'][number]>>();
+  for (const { name, agent } of pods) {
+    for (const [owner, status] of Object.entries(agent?.passwords ?? {})) {
+      const states = rows.get(owner) ?? new Map();
+      rows.set(owner, states.set(status.text, { ...status, pods: [...(states.get(status.text)?.pods ?? []), name] }));
+    }
+  }
+  return [...rows].map(([owner, states]) => ({ owner, states: [...states.values()] }));
+}
+
+/** Returns the passwords that at least one pod reports as not `stable`, for example during a rotation. */
+export function unstablePasswords(rows: readonly PasswordRow[]): PasswordRow[] {
+  return rows.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
+}
+
+export function* passwordFindings(rows: readonly PasswordRow[]): Generator<Finding> {
+  for (const { owner, states } of rows) {
+    const { pods = [] } = states.find(({ state }) => state === 'missing') ?? {};
+    if (pods.length === 0) continue;
+    yield {
+      kind: 'error',
+      message: `The user '${owner}' has no password on ${pods.join(', ')}, so it cannot log in.`,
+      fix: `Correct the user's Secret. For the reason, run kubectl logs ${pods[0]} -c agent | grep user-password`,
+      about: [componentSubject('server')],
+    };
+  }
+}
+
+/** Warns about pods that are in a password rotation, because they still accept the old password. */
+export function rotationFindings(topology: string, target: KubectlProps, pods: readonly ObservedPod[]): Finding[] {
+  const rotating = pods.filter(({ agent }) =>
+    Object.values(agent?.passwords ?? {}).some(({ state }) => state === 'rotating'),
+  );
+  if (rotating.length === 0) return [];
+  const revoke = withTargetFlags(target, `cdk8s-redis-sentinel revoke ${topology} --password-file OLD`);
+  return [
+    {
+      kind: 'warning',
+      message: `A password rotation is not finished on ${rotating.map(({ name }) => name).join(', ')}, so the old password still works.`,
+      fix: `When all applications use the new password, run ${revoke}`,
+    },
+  ];
 }

@@ -1,8 +1,6 @@
 import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
-import type { CombinedInfo, CombinedView } from './agent-views.js';
-import type { Finding, SentinelRow, ServerRow } from './evaluation.js';
-import type { ObservedPod } from './observation.js';
-import { DAMAGED_DATA, NO_MASTER } from './root-causes.js';
+import { DAMAGED_DATA, type Finding, NO_MASTER, type SentinelRow, type ServerRow } from './evaluation.js';
+import type { CombinedInfo, CombinedView, ObservedPod } from './observation.js';
 
 const MANUAL_PROMOTION = 'As a last resort, see docs/runbooks.md#manual-promotion';
 

@@ -1,13 +1,12 @@
 import type { ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { RELAY_READ_PORT } from '../../contract/ports.js';
+import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import type { Workload } from '../shared/kubernetes.js';
-import type { Service } from '../shared/switched-service.js';
-import type { Finding } from './evaluation.js';
-import { applyAgain, componentOf, severityOf } from './object-findings.js';
-import type { ObservedObjects } from './objects.js';
+import { isReverted, type Service, SWITCHED_LABEL } from '../shared/switched-service.js';
+import { componentSubject, type Finding, MISSING_WORKLOAD, NO_MASTER } from './evaluation.js';
+import { applyAgain, componentOf, type ObservedObjects, severityOf } from './objects.js';
 import { describePodProblem, isReady, podProblem } from './pod-problem.js';
-import { componentSubject, MISSING_WORKLOAD, NO_MASTER } from './root-causes.js';
 
 /** The results of one pod's test connections through the Services, or the reason why the tests could not run. */
 export type ObservedConnections = { readonly pod: string } & (
@@ -130,4 +129,34 @@ function relayFinding(pod: string, problem: string): Finding {
     about: [pod],
     explains: [pod],
   };
+}
+
+/**
+ * The names of the Services that `cutover --switch-service` pointed at the topology, but whose selectors have since
+ * changed. If the Services could not be listed, this holds the error instead.
+ */
+export type RevertedServices = readonly string[] | { readonly error: string };
+
+/** Finds the switched Services that no longer route to the topology. Finds none if the user may not list Services. */
+export async function observeSwitchedServices(
+  topology: string,
+  kubectl: Kubectl,
+  options: RunOptions,
+): Promise<RevertedServices> {
+  return kubectl.list<Service>('services', { [SWITCHED_LABEL]: topology }, options).then(
+    (services) => services.filter(isReverted).map(({ metadata }) => metadata.name),
+    ({ message }: Error) => (isForbidden(message) ? [] : { error: message }),
+  );
+}
+
+export function switchedServiceFindings(topology: string, reverted: RevertedServices = []): Finding[] {
+  if ('error' in reverted) {
+    const message = `The Services could not be listed: ${reverted.error}`;
+    return [{ kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' }];
+  }
+  return reverted.map((name) => ({
+    kind: 'error',
+    message: `the Service ${name} no longer routes to the topology: its selector has changed since the cutover`,
+    fix: `Stop the tool that applies the Service's old manifest, and run cdkrs cutover ${topology} --switch-service ${name}`,
+  }));
 }

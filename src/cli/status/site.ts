@@ -2,7 +2,7 @@ import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS } from '../../contract/site.js';
 import { isSiteRecord, type WriterRecord } from '../../contract/writer.js';
-import { BridgePod } from '../shared/bridge-pod.js';
+import { BridgePod } from '../shared/feeder-pod.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding } from './evaluation.js';

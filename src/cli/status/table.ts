@@ -10,8 +10,8 @@ import type {
   StatusVerdict,
   WorkloadRow,
 } from './evaluation.js';
-import { unstablePasswords } from './passwords.js';
-import { isReceiving } from './receiving.js';
+import { unstablePasswords } from './pod-findings.js';
+import { isReceiving } from './transfer.js';
 
 const VERDICT_COLORS = {
   healthy: 'green',

@@ -3,9 +3,8 @@ import type { switchoverCommand } from '../commands/operations.js';
 import { findMaster, findPod, observeRunning, ordinalOf, runInAgent } from '../shared/agents.js';
 import type { OptionsOf } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { print, printJson } from '../shared/print.js';
-import { withProgress } from '../shared/progress.js';
 import { type Target, targetOf } from '../shared/target.js';
+import { print, printJson, withProgress } from '../shared/terminal.js';
 
 /** The timeout for the switchover command. It exceeds the agent's own timeout, so that the agent's error is shown. */
 const SWITCHOVER_TIMEOUT_MS = 60_000;

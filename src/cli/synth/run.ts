@@ -1,17 +1,17 @@
 import { dirname, join, resolve } from 'node:path';
 import type { synthCommand } from '../commands/local.js';
-import { readManifestTexts } from '../diff/reviewed.js';
 import { CHARTS, DIST } from '../shared/charts.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
-import { printWarnings } from '../shared/image-warnings.js';
-import type { ManifestFile } from '../shared/manifests.js';
-import { printResult } from '../shared/print.js';
-import { colored } from '../shared/terminal.js';
+import { readManifestTexts } from '../shared/manifest-input.js';
+import { type ManifestFile, printWarnings } from '../shared/manifests.js';
+import { colored, printResult } from '../shared/terminal.js';
 import { printObjects } from '../shared/yaml.js';
 import { manifests } from './build.js';
+import { type OutputFormat, objectFiles } from './forms/form.js';
 import type { Format } from './forms/formats.js';
-import { outputFormatOf } from './forms/index.js';
-import { isCdk8sStream, writeFolders, writeStream } from './write.js';
+import { helmFiles } from './forms/helm/chart.js';
+import { kustomizeFiles } from './forms/kustomize.js';
+import { isCdk8sStream, writeFolders, writeStream } from './output.js';
 
 /** The warning that is printed when the manifests of a topology with volumes are removed. */
 function removalWarning(name: string, path: string): string {
@@ -68,10 +68,16 @@ export async function writeManifests(built: readonly ManifestFile[], request: Wr
     const folder = written[index];
     if (folder?.change !== 'changed') continue;
     // Load the rules of `diff` only now, because most runs change nothing and do not need them.
-    const { warnings } = await import('../diff/warnings.js');
+    const { warnings } = await import('../diff/compare.js');
     const found = warnings(before[index] ?? [], manifest);
     if (found.length === 0) continue;
     const note = `These warnings compare with the previous ${folder.path}. Ignore them if the topology is not deployed yet.`;
     process.stderr.write(`${[...found, note].join('\n')}\n`);
   }
+}
+
+export function outputFormatOf(format: Format, split: boolean, version: string): OutputFormat {
+  if (format === 'kustomize') return (manifest) => kustomizeFiles(manifest, split);
+  if (format === 'helm') return (manifest) => helmFiles(manifest, split, version);
+  return (manifest) => objectFiles(manifest, manifest.name, split);
 }

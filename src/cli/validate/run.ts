@@ -2,18 +2,13 @@ import { INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.j
 import { topologyOf } from '../../contract/labels.js';
 import { type Problem, TopologyFileError } from '../../topology-file/problem.js';
 import type { validateCommand } from '../commands/local.js';
-import { type OptionsOf, UsageError } from '../shared/command.js';
-import { EXIT } from '../shared/exit-codes.js';
-import { printWarnings } from '../shared/image-warnings.js';
+import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
-import { findObject, isServerSet, type KubeObject } from '../shared/kubernetes.js';
+import { findObject, isServerSet, type KubeObject, referencesOf, templateOf } from '../shared/kubernetes.js';
 import { manifestsAt, noTopologyIn } from '../shared/manifest-input.js';
-import type { ManifestFile } from '../shared/manifests.js';
-import { printJson, printResult } from '../shared/print.js';
-import { readSummary, runningObjects } from '../shared/summary.js';
-import { clusterOf, targetOf } from '../shared/target.js';
-import { summarized } from '../shared/topology-input.js';
-import { referencesOf, templateOf } from '../status/references.js';
+import { type ManifestFile, printWarnings } from '../shared/manifests.js';
+import { clusterOf, readSummary, runningObjects, summarized, targetOf } from '../shared/target.js';
+import { printJson, printResult } from '../shared/terminal.js';
 import { manifests } from '../synth/build.js';
 
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
@@ -47,7 +42,7 @@ export async function run(operands: readonly string[], options: OptionsOf<typeof
  * Validates topology files, manifests or running topologies.
  * @throws TopologyFileError if a file is invalid. The error lists the problems.
  */
-export async function validated(operands: readonly string[], cluster?: KubectlProps): Promise<Validated[]> {
+async function validated(operands: readonly string[], cluster?: KubectlProps): Promise<Validated[]> {
   if (cluster) {
     if (operands.length === 0)
       throw new UsageError('--cluster needs the name of a topology. List them with status -A.');

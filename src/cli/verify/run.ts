@@ -1,20 +1,27 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { COMPONENT, RUN_LABEL } from '../../contract/labels.js';
 import { type CheckReport, checkLine, type VerificationReport } from '../../contract/verification.js';
 import type { verifyCommand } from '../commands/operations.js';
-import { counted } from '../diff/phrases.js';
-import type { OptionsOf } from '../shared/command.js';
-import { EXIT } from '../shared/exit-codes.js';
+import { EXIT, type OptionsOf } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { type KubeObject, kubectlName, newestFirst } from '../shared/kubernetes.js';
-import { print, printJson } from '../shared/print.js';
-import { withProgress } from '../shared/progress.js';
+import { counted } from '../shared/phrases.js';
 import { type Target, targetOf } from '../shared/target.js';
-import { colored } from '../shared/terminal.js';
-import { leftoversIn } from '../status/leftovers.js';
-import { JobLogFollower } from './follow.js';
-import { anotherRun, readyTimeoutOf, type Verification, verificationOf, withReadyTimeout } from './job.js';
-import { checkObjects } from './objects.js';
+import { colored, print, printJson, withProgress } from '../shared/terminal.js';
+import { type Finding, NO_MASTER, rootCauses, withTarget } from '../status/evaluation.js';
+import { leftoversIn, objectFindings, observeObjects } from '../status/objects.js';
+import { membersOf } from '../status/observe.js';
+import { podFindings } from '../status/pod-findings.js';
+import { deploymentFindings, serviceFindings } from '../status/routing-findings.js';
+import {
+  anotherRun,
+  JobLogFollower,
+  readyTimeoutOf,
+  type Verification,
+  verificationOf,
+  withReadyTimeout,
+} from './job.js';
 
 export interface VerifyOptions {
   readonly signal: AbortSignal;
@@ -60,7 +67,7 @@ export async function run(operand: string, options: OptionsOf<typeof verifyComma
  * even after Ctrl-C.
  * @throws Error if the Job could not be created
  */
-export async function verifyInCluster(target: Target, options: VerifyOptions): Promise<VerifyResult> {
+async function verifyInCluster(target: Target, options: VerifyOptions): Promise<VerifyResult> {
   const kubectl = new Kubectl(target.kubectl);
   const { job, needs } = target.props ? verificationOf(target.props) : await lastVerification(target.name, kubectl);
   const timeout = options.timeout ?? readyTimeoutOf(job);
@@ -131,4 +138,61 @@ async function remove(objects: readonly KubeObject[], kubectl: Kubectl): Promise
   await kubectl.run(['delete', ...objects.map(kubectlName), '--ignore-not-found', '--wait=false'], {
     uninterruptible: true,
   });
+}
+
+const OBJECT_POLL_MS = 2000;
+
+export interface ObjectCheckOptions {
+  readonly signal: AbortSignal;
+  /** How long to wait for pods and Secrets that may still appear, in ms. */
+  readonly timeout: number;
+  /** The Job and the objects that will be created with it. */
+  readonly planned: readonly KubeObject[];
+  readonly line: (text: string) => void;
+}
+
+/**
+ * Checks the topology's Kubernetes objects from the CLI, because the verification Job has no access to the API server.
+ * @returns a failed check for each root cause
+ */
+async function checkObjects(
+  target: Target,
+  kubectl: Kubectl,
+  { signal, timeout, planned, line }: ObjectCheckOptions,
+): Promise<CheckReport[]> {
+  const began = Date.now();
+  let waitingFor: string | undefined;
+  for (;;) {
+    const findings = await findProblems(target.name, planned, kubectl, signal);
+    const problems = findings.filter(({ kind }) => kind !== 'warning');
+    const milliseconds = Date.now() - began;
+    if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
+      for (const { kind, message } of findings) if (kind === 'warning') line(checkLine('warn', 'objects', message));
+      return withTarget(problems, target).map(({ kind, message, fix }) => {
+        const verdict = kind === 'unknown' ? 'unknown' : 'unhealthy';
+        return { name: 'objects', verdict, milliseconds, found: message, fix };
+      });
+    }
+    if (waitingFor !== problems[0]?.message) line(checkLine('wait', 'objects', `${problems[0]?.message}`));
+    waitingFor = problems[0]?.message;
+    await sleep(OBJECT_POLL_MS, undefined, { signal });
+  }
+}
+
+async function findProblems(
+  topology: string,
+  planned: readonly KubeObject[],
+  kubectl: Kubectl,
+  signal: AbortSignal,
+): Promise<Finding[]> {
+  const listed = await kubectl.listTopology('pods,statefulsets', topology, { signal });
+  const objects = await observeObjects(topology, listed, kubectl, { signal }, planned);
+  const { pods, sets } = membersOf(listed);
+  return rootCauses([
+    ...objectFindings(topology, objects),
+    ...podFindings(pods, sets),
+    // Skip the findings that may be due to a missing master, because the Job checks the master itself.
+    ...[...deploymentFindings(objects)].filter(({ about }) => !about?.includes(NO_MASTER)),
+    ...serviceFindings(topology, objects),
+  ]);
 }

@@ -1,5 +1,5 @@
-import type { Note } from '../model/environment.js';
 import { alignRow, type TableOptions } from '../../contract/table.js';
+import type { Note } from '../model/environment.js';
 import { describeSetting } from '../model/setting.js';
 import { describeFault, type Fault } from './faults.js';
 import type { SeedOutcome } from './run.js';

@@ -1,10 +1,10 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import { afterAll, describe, expect, it } from 'vitest';
 import { compare } from '../../../src/cli/diff/compare.js';
-import { IMMUTABLE_FIELDS } from '../../../src/cli/diff/immutable.js';
 import { textOf } from '../../../src/cli/diff/normalize.js';
-import { withoutNamespace } from '../../../src/cli/diff/objects.js';
+import { IMMUTABLE_FIELDS } from '../../../src/cli/diff/volumes.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { withoutNamespace } from '../../../src/cli/shared/manifest-input.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
 import { hasTime, namespaceOf } from './support/environment.js';

@@ -1,7 +1,7 @@
 // @module-tag long
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { discardSide } from '../../../src/cli/cutover/discard.js';
+import { discardSide } from '../../../src/cli/cutover/run.js';
 import type { MigrationSide, MoverCommand, MoverEvent } from '../../../src/contract/mover.js';
 import { keysInDump } from '../restore/job-options.js';
 import { foreignBackup, restored } from '../restore/support.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { expect, it, onTestFinished } from 'vitest';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
-import { rootCauses } from '../../../src/cli/status/root-causes.js';
+import { rootCauses } from '../../../src/cli/status/evaluation.js';
 import { connectionFindings } from '../../../src/cli/status/routing-findings.js';
 import { GATEWAY_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';

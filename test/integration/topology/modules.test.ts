@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Modules } from '../../../src/cli/rehearse/modules.js';
+import { Modules } from '../../../src/cli/rehearse/binaries.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { modulePath } from '../../../src/constructs/server/managed-directives.js';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { objectsIn } from '../../../src/cli/diff/objects.js';
+import { objectsIn } from '../../../src/cli/shared/manifest-input.js';
 import { HELM, hasHelm } from '../../e2e/cluster/support/environment.js';
 import { CLONE } from '../../support/clone.js';
 import { Shell } from '../../support/shell.js';

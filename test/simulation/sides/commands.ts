@@ -1,5 +1,5 @@
 // What an operator can do: the commands of `cdkrs`, and the procedures in the documentation.
-import { planSwitch } from '../../../src/cli/promote/plan.js';
+import { planSwitch } from '../../../src/cli/promote/run.js';
 import type { CutoverRequest, MigrationSide } from '../../../src/contract/mover.js';
 import type { SiteRequest } from '../../../src/contract/site.js';
 import { newestWriter } from '../../../src/contract/writer.js';

@@ -1,8 +1,7 @@
 import type { Finding } from '../../../src/cli/status/evaluation.js';
 import type { ObservedPod } from '../../../src/cli/status/observation.js';
-import { incarnationOf, isReceiving, receivingFindings } from '../../../src/cli/status/receiving.js';
 import { siteFindings } from '../../../src/cli/status/site.js';
-import { transferFindings } from '../../../src/cli/status/transfer.js';
+import { incarnationOf, isReceiving, receivingFindings, transferFindings } from '../../../src/cli/status/transfer.js';
 import type { Topology } from './topology.js';
 import type { World } from './world.js';
 

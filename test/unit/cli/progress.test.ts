@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Progress } from '../../../src/cli/shared/progress.js';
+import { Progress } from '../../../src/cli/shared/terminal.js';
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { describeLoss, planSwitch, summarizeSite } from '../../../src/cli/promote/plan.js';
-import { switchSites } from '../../../src/cli/promote/switch.js';
+import { describeLoss, planSwitch, summarizeSite, switchSites } from '../../../src/cli/promote/run.js';
 import type { BridgeState, BridgeStatus, SiteStatus } from '../../../src/contract/site.js';
 import { siteStatus } from '../programs/bridge/status.js';
 

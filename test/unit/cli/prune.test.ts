@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type KubeObject, kubectlName } from '../../../src/cli/shared/kubernetes.js';
-import { leftoverFindings, leftoversIn } from '../../../src/cli/status/leftovers.js';
+import { leftoverFindings, leftoversIn } from '../../../src/cli/status/objects.js';
 import { objectsOf } from './diff/topologies.js';
 import { FakeKubectl } from './support/fake-kubectl.js';
 

@@ -1,12 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Kubectl } from '../../../src/cli/shared/kubectl.js';
-import type { KubeObject, Pod, Workload } from '../../../src/cli/shared/kubernetes.js';
+import {
+  type KubeObject,
+  type Pod,
+  referencesOf,
+  templateOf,
+  type Workload,
+} from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation } from '../../../src/cli/status/observation.js';
 import { describePodProblem } from '../../../src/cli/status/pod-problem.js';
-import { referencesOf, templateOf } from '../../../src/cli/status/references.js';
 import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
 import { type Deviation, observed } from './support/observed.js';
 

@@ -2,7 +2,7 @@ import { App, Chart, Size } from 'cdk8s';
 import { Container, Deployment, Job } from 'cdk8s-plus-27';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { sidecarText } from '../../../src/cli/client/sidecar.js';
+import { sidecarText } from '../../../src/cli/client/run.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Auth, Network, RedisSentinel, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';

@@ -1,4 +1,4 @@
-import { GENERATED_MARK } from '../../shared/dist.js';
+import { GENERATED_MARK } from '../../shared/charts.js';
 import type { ManifestFile } from '../../shared/manifests.js';
 import { type OutputFile, objectFiles } from './form.js';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { sidecarText } from '../../../../src/cli/client/sidecar.js';
+import { sidecarText } from '../../../../src/cli/client/run.js';
 import { loadTopology } from '../../../../src/topology-file/load.js';
 import { root } from './environment.js';
 

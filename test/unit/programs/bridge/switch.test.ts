@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planSwitch } from '../../../../src/cli/promote/plan.js';
+import { planSwitch } from '../../../../src/cli/promote/run.js';
 import type { BridgeStatus, SiteStatus } from '../../../../src/contract/site.js';
 import type { WriterRecord } from '../../../../src/contract/writer.js';
 import { decideRequest } from '../../../../src/programs/bridge/decide/request.js';

@@ -1,17 +1,15 @@
 import { contentHash } from '../../../../constructs/kube/hash.js';
+import { isMapping } from '../../../../constructs/schema/value-kind.js';
 import { HASHED_INVENTORY_ANNOTATION } from '../../../../contract/inventory.js';
-import { COMPONENT } from '../../../../contract/labels.js';
+import { COMPONENT, TOPOLOGY } from '../../../../contract/labels.js';
 import { tagOf } from '../../../../contract/versions/images.js';
 import { TopologyManifest } from '../../../diff/topology-manifest.js';
-import { GENERATED_MARK } from '../../../shared/dist.js';
+import { GENERATED_MARK } from '../../../shared/charts.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import type { ManifestFile } from '../../../shared/manifests.js';
 import { encode } from '../../../shared/yaml.js';
 import { type OutputFile, objectFiles } from '../form.js';
-import { templateObjects } from './names.js';
-import { notesText } from './notes.js';
-import { included, useValues, withOptionalLines } from './values.js';
-import { valuesSchema, valuesText } from './values-files.js';
+import { included, useValues, valuesSchema, valuesText, withOptionalLines } from './values.js';
 
 /**
  * Generates a Helm chart for a topology. With its default values, it renders the same objects as the plain format,
@@ -90,4 +88,100 @@ function adapted(object: KubeObject, chart: string): KubeObject {
 function annotated(object: KubeObject, annotations: Readonly<Record<string, string>>): KubeObject {
   const { metadata } = object;
   return { ...object, metadata: { ...metadata, annotations: { ...metadata.annotations, ...annotations } } };
+}
+
+/** The template expression for the topology's name. */
+const NAME = '{{ .Values.name }}';
+const NAMESPACE = '{{ .Release.Namespace }}';
+
+/** Placeholders for the topology's name and namespace. These strings occur nowhere else in a manifest. */
+const NAME_PLACEHOLDER = 'in-place-of-the-name';
+const NAMESPACE_PLACEHOLDER = 'in-place-of-the-namespace';
+const PLACEHOLDERS = new RegExp(`${NAMESPACE_PLACEHOLDER}|${NAME_PLACEHOLDER}`, 'g');
+
+/** Matches the content hash in an object's name. */
+const HASH = /-[0-9a-f]{8}(?![0-9a-z])/g;
+
+/**
+ * Turns a topology's objects into Helm templates in which the name and namespace are variables.
+ *
+ * The topology is synthesized a second time with placeholders, and the two results are compared. A plain search and
+ * replace would also change unrelated text that happens to contain the name.
+ */
+function templateObjects({ name, namespace = '', objects, renamed }: ManifestFile): KubeObject[] {
+  const others = renamed(NAME_PLACEHOLDER, NAMESPACE_PLACEHOLDER);
+  return objects.map((object, i) => merge(object, others[i]) as KubeObject);
+
+  function merge(plain: unknown, other: unknown): unknown {
+    if (typeof plain === 'string' && typeof other === 'string') return mergeText(plain, other);
+    if (Array.isArray(plain) && Array.isArray(other)) return plain.map((each, i) => merge(each, other[i]));
+    if (isMapping(plain) && isMapping(other)) {
+      return Object.fromEntries(
+        Object.entries(other).map(([key, value]) => [mergeText(named(key), key), merge(plain[named(key)], value)]),
+      );
+    }
+    return plain;
+  }
+
+  function named(text: string): string {
+    return text.replaceAll(PLACEHOLDERS, (found) => (found === NAME_PLACEHOLDER ? name : namespace));
+  }
+
+  function mergeText(plain: string, other: string): string {
+    if (plain === other) return escaped(plain);
+    // The placeholders change the content hashes, so restore the original hashes. Object names stay unique, because
+    // they also contain the topology's name.
+    const withHashes = other.replaceAll(HASH, (hash, before: number) => {
+      const at = named(other.slice(0, before)).length;
+      return plain.slice(at, at + hash.length);
+    });
+    if (named(withHashes) !== plain) {
+      throw new Error(`Cannot generate the chart's template: '${plain}' does not match '${other}'. This is a bug.`);
+    }
+    return escaped(withHashes).replaceAll(PLACEHOLDERS, (found) => (found === NAME_PLACEHOLDER ? NAME : NAMESPACE));
+  }
+}
+
+/** Escapes `{{`, so that Helm does not treat it as a template action. */
+function escaped(text: string): string {
+  return text.replaceAll('{{', '{{ `{{` }}');
+}
+
+function notesText(objects: readonly KubeObject[]): string {
+  const hasTest = objects.some(({ kind, metadata }) => kind === 'Job' && /-verify-/.test(metadata.name));
+  return [
+    `{{- /* ${GENERATED_MARK}. */ -}}`,
+    `The topology ${NAME} is being started in the namespace {{ .Release.Namespace }}.`,
+    ...clientLines(objects),
+    ...(hasTest ? ['', 'When its pods are ready, verify it and read the report:', ...verifyLines()] : []),
+    '',
+  ].join('\n');
+}
+
+/**
+ * Returns the shell commands that run the verification and show its log. They avoid `helm test --logs`, which looks for
+ * a pod with the hook's name, and finds none because the hook is a Job.
+ */
+function verifyLines(): string[] {
+  const labels = `${TOPOLOGY}=${NAME},${COMPONENT}=verification`;
+  return [
+    '  helm test {{ .Release.Name }} --namespace {{ .Release.Namespace }}',
+    `  kubectl logs --namespace {{ .Release.Namespace }} --tail=-1 -l ${labels}`,
+  ];
+}
+
+/** Returns the lines of NOTES.txt that explain how to connect. The values come from the ConfigMap `<name>-client`. */
+function clientLines(objects: readonly KubeObject[]): string[] {
+  const config = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name.endsWith('-client'));
+  const data = config?.data as Readonly<Record<string, string>> | undefined;
+  if (!data) return [];
+  const { REDIS_SENTINEL_SERVICE, REDIS_MASTER_NAME, REDIS_SECRET, REDIS_SECRET_KEY, REDIS_CLIENT_LABEL } = data;
+  return [
+    '',
+    'Clients discover the master through the Sentinels:',
+    `  Sentinels   ${REDIS_SENTINEL_SERVICE}`,
+    `  master      ${REDIS_MASTER_NAME}`,
+    ...(REDIS_SECRET ? [`  password    key ${REDIS_SECRET_KEY} of the Secret ${REDIS_SECRET}`] : []),
+    ...(REDIS_CLIENT_LABEL ? [`  pod label   ${REDIS_CLIENT_LABEL}`] : []),
+  ];
 }

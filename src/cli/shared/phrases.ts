@@ -26,3 +26,16 @@ export function roundedSize(bytes: number): string {
 export function inSeconds(milliseconds: number): string {
   return `${(milliseconds / 1000).toFixed(2)} s`;
 }
+
+/** Formats the time from `since` (an ISO 8601 date) to `now` (Unix time in ms) as `12 min`, `5 h` or `3 d`. */
+export function ageText(since: string, now: number): string {
+  const minutes = Math.max(0, Math.floor((now - Date.parse(since)) / 60_000));
+  if (minutes < 60) return `${minutes} min`;
+  const hours = Math.floor(minutes / 60);
+  return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} d`;
+}
+
+/** The current UTC date as YYYY-MM-DD. `SOURCE_DATE_EPOCH` overrides it, for reproducible builds. */
+export function today({ SOURCE_DATE_EPOCH: epoch } = process.env): string {
+  return new Date(epoch ? Number(epoch) * 1000 : Date.now()).toISOString().slice(0, 10);
+}

@@ -1,8 +1,47 @@
 import { CERTIFICATE_IN_USE } from '../../contract/agent-status.js';
-import { isRolledOut, isServerSet, type Workload } from '../shared/kubernetes.js';
+import {
+  agentVariableOf,
+  isRolledOut,
+  isServerSet,
+  type KubeObject,
+  type Pod,
+  type Workload,
+} from '../shared/kubernetes.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature, TLS_STAGES } from '../shared/stages.js';
 import type { Finding } from './evaluation.js';
+import type { ObservedObjects } from './objects.js';
 import type { Observation } from './observation.js';
+import { isReady, podProblem } from './pod-problem.js';
+
+export const DEGRADED_UPDATE_GUIDE = 'docs/day-2.md#update-while-a-server-is-down';
+
+/**
+ * Describes the outage that a rolling update of a running topology would cause. Returns undefined if there is none.
+ *
+ * Kubernetes replaces pods from the highest ordinal down, and waits only for the pods that it has already passed. An
+ * unready pod is therefore harmless if no ready pod has a higher ordinal, as after a change that failed at the first pod.
+ */
+export function updateRisk(objects: readonly KubeObject[]): string | undefined {
+  const set = objects.find(isServerSet) as Workload | undefined;
+  if (!set) return undefined;
+  const names = Array.from({ length: set.spec.replicas ?? 1 }, (_, i) => `${set.metadata.name}-${i}`);
+  const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[];
+  const ready = names.filter((name) => pods.some((pod) => pod.metadata.name === name && isReady(pod)));
+  const next = ready.at(-1) ?? '';
+  const down = names.filter((name, i) => !ready.includes(name) && i < names.indexOf(next));
+  const remainingReplicas = ready.length - 2;
+  if (down.length === 0 || remainingReplicas >= Number(agentVariableOf(set, 'MIN_REPLICAS'))) return undefined;
+  return `A rolling update stops ${next} although ${down.join(' and ')} ${down.length > 1 ? 'are' : 'is'} not ready. Writes then fail until ${next} is back`;
+}
+
+/** Warns against a rolling update while a pod cannot start. A pod that is only restarting gets no warning. */
+export function* updateFindings({ found, pods }: ObservedObjects): Generator<Finding> {
+  const isStuck = pods.some((pod) => /^(without-node|waiting)$/.test(podProblem(pod, true)?.kind ?? ''));
+  const risk = isStuck && updateRisk([...found, ...pods.map((pod) => ({ ...pod, kind: 'Pod' }))]);
+  if (!risk) return;
+  const fix = `Repair the topology before you apply a change that replaces pods. See ${DEGRADED_UPDATE_GUIDE}`;
+  yield { kind: 'warning', message: `${risk}.`, fix };
+}
 
 /** Reports the stage of turning ACL users or TLS on or off, whether that stage is complete, and the next commit. */
 export function* stageFindings({ objects, pods }: Pick<Observation, 'objects' | 'pods'>): Generator<Finding> {
