@@ -17,7 +17,7 @@ export const INNER_PORTS = {
 export const AGENT_PORT = 8379;
 
 /**
- * The port on which the agent reports its server's role to the proxy sidecars in application pods. It serves nothing
+ * The port on which the agent reports its server's role to the shared proxies and the sidecars. It serves nothing
  * else, because it is the only agent port that clients can reach.
  */
 export const ROLE_PORT = 8380;

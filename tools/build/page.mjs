@@ -78,7 +78,7 @@ function forBrowser() {
       standIn(/^cdk8s-plus-27\//, 'k8s', 'module.exports = {}')(plugin);
       standIn(/^constructs$/, 'constructs', 'export class Construct {}')(plugin);
       standIn(/^program:/, 'program', "export default ''")(plugin);
-      standIn(/\.sh$/, 'script', "export default ''")(plugin);
+      standIn(/\.(sh|lua)$/, 'script', "export default ''")(plugin);
       plugin.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'node', sideEffects: false }));
       plugin.onLoad({ filter: /.*/, namespace: 'node' }, ({ path }) => ({
         contents: nodeShim(path),

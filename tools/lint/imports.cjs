@@ -39,7 +39,7 @@ function orderRules(parent, subfolders) {
     name: `${parent.split('/').at(-1)}-order`,
     comment: `In src/${parent}, each folder may import only earlier ones: ${subfolders.join(', ')}.`,
     from: { path: `^src/${parent}/${folder}(/|\\.ts$)` },
-    to: { path: `^src/${parent}/(${subfolders.slice(index + 1).join('|')})(/|\\.ts$)`, pathNot: '\\.sh$' },
+    to: { path: `^src/${parent}/(${subfolders.slice(index + 1).join('|')})(/|\\.ts$)`, pathNot: '\\.(sh|lua)$' },
   }));
 }
 

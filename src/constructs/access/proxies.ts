@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
-import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
+import { PROXY_STATUS_PORT } from '../../contract/ports.js';
 import { hosts } from '../agent/environment.js';
 import {
   type ContainerResources,
@@ -28,16 +28,21 @@ import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { scriptsFor } from '../kube/program.js';
 import type { EgressTarget, Listener } from '../network/topology-network-policy.js';
 import { amountOf, bytes, MIB } from '../schema/quantities.js';
-import type { ServerPorts } from '../server/ports.js';
-import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
+import {
+  CLIENT_BYTES,
+  hostVariable,
+  PROXY_PORTS,
+  type ProxyConfigProps,
+  type ProxyRole,
+  proxyConfig,
+} from './haproxy.js';
 import drain from './scripts/drain.sh';
-
-const PORTS: Record<ProxyRole, number> = { master: MASTER_PROXY_PORT, read: READ_PROXY_PORT };
+import follow from './scripts/follow.lua';
 
 /** Returns the ports of a proxy pod, and the peers that may connect to each. */
 export function proxyListeners(roles: readonly ProxyRole[]): Listener[] {
   return [
-    ...roles.map((role): Listener => ({ port: PORTS[role], audience: ['members', 'clients'] })),
+    ...roles.map((role): Listener => ({ port: PROXY_PORTS[role], audience: ['members', 'clients'] })),
     { port: PROXY_STATUS_PORT, audience: ['metrics'] },
   ];
 }
@@ -48,23 +53,12 @@ export function proxyListeners(roles: readonly ProxyRole[]): Listener[] {
  */
 export function proxyEgress(topology: string, roles: readonly ProxyRole[]): EgressTarget[] {
   const to = [{ podSelector: { matchLabels: selector(topology, 'proxy') } }];
-  return roles.length === 0 ? [] : [{ to, ports: roles.map((role) => ({ protocol: 'TCP', port: PORTS[role] })) }];
+  return roles.length === 0 ? [] : [{ to, ports: roles.map((role) => ({ protocol: 'TCP', port: PROXY_PORTS[role] })) }];
 }
 
-export interface ProxiesProps extends PartProps {
-  /** The names of the servers' Services, by ordinal. */
-  readonly servers: readonly string[];
-  readonly ports: ServerPorts;
+export interface ProxiesProps extends PartProps, Omit<ProxyConfigProps, 'threads' | 'clients' | 'hardStopAfter'> {
   readonly clusterDomain: string;
-  readonly roles: readonly ProxyRole[];
   readonly replicas: number;
-  readonly downAfterMs: number;
-  /**
-   * Whether the topology may start read-only and without a master, to receive its data from a migration, a restore or
-   * the active site of an active-standby pair.
-   * @default false
-   */
-  readonly mayReceive?: boolean;
   /** The termination grace period, in seconds. */
   readonly grace: number;
   readonly image: string;
@@ -84,8 +78,6 @@ const STARTUP_TIMEOUT_SECONDS = 3600;
 
 /** The memory that HAProxy uses without clients. */
 const PROGRAM_BYTES = 32 * MIB;
-/** The memory that HAProxy needs for a busy client: a 16 KiB buffer for each direction, and the connection state. */
-const CLIENT_BYTES = 40 * 1024;
 /**
  * The number of HAProxy threads if the container has no CPU limit. One thread forwards about 100,000 commands per
  * second, and more threads than CPUs only add overhead.
@@ -103,8 +95,8 @@ export function proxyMaxClients({ limits }: ContainerResources): number {
 }
 
 /**
- * HAProxy in front of the servers, for clients without Sentinel support. Each proxy finds the master by querying the
- * agents, and holds no password.
+ * HAProxy in front of the servers, for clients without Sentinel support. Each proxy follows the roles that the
+ * agents report, and holds no password.
  *
  * During a rolling update, a new proxy starts before an old one stops. The old proxy accepts new connections until no
  * node routes to it, and keeps existing connections for the rest of its grace period.
@@ -115,7 +107,7 @@ export class Proxies extends Construct {
     const { topology, replicas } = props;
     const names = new Names(topology);
     const matchLabels = selector(topology, 'proxy');
-    const data = { 'haproxy.cfg': configOf(props).render(), ...scriptsFor(props, { 'drain.sh': drain }) };
+    const data = { 'haproxy.cfg': configOf(props), ...scriptsFor(props, { 'drain.sh': drain, 'follow.lua': follow }) };
     const config = names.proxyConfig(contentHash(data));
     addConfigMap(this, 'Config', metadata(props, config, 'proxy'), { immutable: true, data });
     addWorkload(this, 'Resource', KubeDeployment, metadata(props, names.proxies, 'proxy'), {
@@ -136,14 +128,11 @@ export class Proxies extends Construct {
   }
 }
 
-function configOf({ servers, ports, roles, downAfterMs, mayReceive, grace, resources }: ProxiesProps): ProxyConfig {
+function configOf(props: ProxiesProps): string {
+  const { grace, resources } = props;
   const threads = Math.ceil(amountOf(resources.limits.cpu) ?? DEFAULT_THREADS);
-  return new ProxyConfig({
-    servers,
-    ports,
-    roles,
-    downAfterMs,
-    mayReceive,
+  return proxyConfig({
+    ...props,
     threads: Math.min(threads, MAX_THREADS),
     clients: proxyMaxClients(resources),
     hardStopAfter: grace - PRE_STOP_SECONDS - EXIT_RESERVE_SECONDS,
@@ -172,7 +161,7 @@ function containerOf(props: ProxiesProps): ContainerSpec {
       }),
     ],
     ports: [
-      ...props.roles.map((role) => ({ name: role, containerPort: PORTS[role] })),
+      ...props.roles.map((role) => ({ name: role, containerPort: PROXY_PORTS[role] })),
       { name: 'status', containerPort: PROXY_STATUS_PORT },
     ],
     resources: props.resources,

@@ -17,7 +17,7 @@ import {
 import { addService, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
 import type { Listener } from '../network/topology-network-policy.js';
 import type { Profile } from '../server/profile.js';
-import type { ProxyRole } from './proxy-config.js';
+import type { ProxyRole } from './haproxy.js';
 
 /**
  * The ports that the Services can have.

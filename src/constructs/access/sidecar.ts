@@ -16,8 +16,8 @@ import { serverPortsOf } from '../server/ports.js';
 import type { Profile } from '../server/profile.js';
 import type { TlsClients } from '../tls/tls.js';
 import type { ClientFacts } from './client-facts.js';
+import { CLIENT_BYTES, SIDECAR_TLS_DIRS, type SidecarVariables, sidecarConfig } from './haproxy.js';
 import follow from './scripts/follow.lua';
-import { SIDECAR_TLS_DIRS, type SidecarVariables, sidecarConfig } from './sidecar-config.js';
 
 /** The settings of a topology that its proxy sidecar depends on. */
 export interface SidecarSettings {
@@ -67,8 +67,6 @@ const DEFAULT_MEMORY = Size.mebibytes(64);
 const MIN_MEMORY = Size.mebibytes(32);
 /** The memory that HAProxy uses without clients, with a small margin. */
 const PROGRAM_BYTES = 24 * 2 ** 20;
-/** The maximum memory that one client connection uses. */
-const CLIENT_BYTES = 40 * 1024;
 const MAX_PORT = 65_535;
 
 /**

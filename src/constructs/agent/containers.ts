@@ -84,15 +84,14 @@ interface AgentRole {
 /**
  * The agent's ports, and the peers that may connect to each.
  *
- * `AGENT_PORT` serves the HTTP API to other agents, proxies, metrics collectors, the verification Job, and `feeders`
+ * `AGENT_PORT` serves the HTTP API to other agents, metrics collectors, the verification Job, and `feeders`
  * (pods that copy data in or out).
  *
- * `ROLE_PORT` only reports the server's role. It exists so that the proxy sidecars in application pods need no access
- * to the HTTP API.
+ * `ROLE_PORT` only reports the server's role. It exists so that proxies need no access to the HTTP API.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
-  { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders', 'verification'] },
-  { port: ROLE_PORT, audience: ['sidecars'] },
+  { port: AGENT_PORT, audience: ['members', 'metrics', 'feeders', 'verification'] },
+  { port: ROLE_PORT, audience: ['proxies', 'sidecars'] },
   { port: PEER_PORT, audience: ['members'] },
 ];
 

@@ -8,6 +8,7 @@ import mover from 'program:programs/mover/main.ts';
 import verify from 'program:programs/verify/main.ts';
 import { checksums, INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
 import drain from '../access/scripts/drain.sh';
+import follow from '../access/scripts/follow.lua';
 import launch from '../agent/scripts/launch.sh';
 import switchover from '../agent/scripts/switchover.sh';
 import serveRclone from '../backup/scripts/serve-rclone.sh';
@@ -24,6 +25,7 @@ export const RELEASE_FILES: Readonly<Record<string, string>> = {
   'bridge.cjs': bridge,
   'create-secret.cjs': createSecret,
   'drain.sh': drain,
+  'follow.lua': follow,
   'gateway.cjs': gateway,
   [INSTALL_PROGRAM]: install,
   'mover.cjs': mover,

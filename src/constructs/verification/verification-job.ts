@@ -11,7 +11,7 @@ import {
   DEFAULT_READY_TIMEOUT_SECONDS,
   DRILL_ALLOWANCE_MS,
 } from '../../contract/verification-limits.js';
-import type { ProxyRole } from '../access/proxy-config.js';
+import type { ProxyRole } from '../access/haproxy.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';

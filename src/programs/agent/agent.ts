@@ -46,8 +46,6 @@ import type { EpochRecord } from './protocol/state.js';
 import { Counters } from './report/counters.js';
 import type { WaitTracker } from './report/log.js';
 
-/** A proxy counts as present for this long after its last health check. Each proxy checks several times per second. */
-const PROXY_CHECK_MAX_AGE_MS = 2000;
 /** The maximum age of a reply that the agent still relies on. The pod's server is polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
@@ -103,7 +101,6 @@ export class Agent implements DriverHost {
   private rolePasswords?: string;
   private readonly tasks: readonly PeriodicTask[];
   private fileCheck = new Periodic(FILE_CHECK_INTERVAL_MS);
-  private proxyCheckedAt = -Infinity;
   private stalledAt?: number;
   private timer?: NodeJS.Timeout;
 
@@ -324,11 +321,6 @@ export class Agent implements DriverHost {
     this.driver.changed();
   }
 
-  /** Records that a proxy has just checked whether this pod's server is the master. */
-  onProxyCheck(): void {
-    this.proxyCheckedAt = this.clock.now();
-  }
-
   // The following methods implement `DriverHost` for the driver.
 
   defer(run: () => void): void {
@@ -350,7 +342,6 @@ export class Agent implements DriverHost {
       this.driver.reapply('role');
     this.rolePasswords = passwords;
     observed.sentinelCpu = this.transport.sentinels.cpu;
-    observed.isProxied = now - this.proxyCheckedAt < PROXY_CHECK_MAX_AGE_MS;
     observed.data = this.lifecycle.data;
     observed.sentinelState = this.lifecycle.sentinelState;
     const gatewayDownAt = this.gateway?.downAt ?? Infinity;

@@ -162,7 +162,6 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
     const { pod } = this;
     observed.server = this.processOf(pod.serverContainer);
     observed.sentinel = this.processOf(pod.sentinelContainer);
-    observed.isProxied = this.world.setting.isProxied;
     observed.isGatewayDown = this.world.relays[this.host]?.isDown;
     observed.data = pod.data;
     observed.sentinelState = pod.sentinelState;

@@ -67,12 +67,6 @@ export interface Setting {
   /** The fraction of writes that are followed by `WAIT`. */
   readonly waitShare: number;
   /**
-   * Whether proxies query the agents for the master. If so, a switchover waits until the proxies have seen the new
-   * master.
-   * @default false
-   */
-  readonly isProxied?: boolean;
-  /**
    * Whether the topology starts read-only, and a simulated migration loads data into it and then promotes it.
    * @default false
    */
@@ -103,7 +97,6 @@ const FAILOVER_TIMEOUT = 10_000;
  * such a run is slow: it continues for several simulated minutes to check that the votes are cleared.
  */
 const KEEPS_VOTES_SHARE = 0.05;
-const PROXIED_SHARE = 0.2;
 
 const PROFILES = {
   strict: { downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always', tiltPeriod: 5000 },
@@ -209,7 +202,6 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     writers: 2 + random.below(3),
     writeEveryMs: random.scaled(60, 250),
     waitShare: random.pick([0.3, 0.7, 1]),
-    isProxied: new Random(seed, 'access').chance(PROXIED_SHARE),
     ...(options.scalesTimers && { timerScales: Array.from({ length: servers }, scale) }),
     ...(options.receives && { receives: true }),
     ...(options.hostile && { hostile: true }),
@@ -271,7 +263,6 @@ export function describeSetting(setting: Setting): string {
     ...(setting.timerScales ? [`timers scaled by ${setting.timerScales.map((one) => one.toFixed(2)).join(', ')}`] : []),
     ...(setting.receives ? ['receives data'] : []),
     ...(setting.hostile ? ['hostile client'] : []),
-    ...(setting.isProxied ? ['behind proxies'] : []),
     ...(engine.keepsVotes ? ['Sentinels that keep votes'] : []),
     `fsync ${round(setting.fsyncMs)}, launch ${round(setting.launchMs)}, backlog ${engine.backlogBytes} bytes`,
     `${setting.writers} writers, each writing every ${round(setting.writeEveryMs)}, WAIT on ${Math.round(100 * setting.waitShare)} % of writes`,

@@ -2,23 +2,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../../../src/contract/ports.js';
+import { FakePod } from './support/fake-pod.js';
 import { PlainClient } from './support/plain-client.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 
 const PROPS = { access: { master: true, read: true }, profile: Profile.STRICT };
 /**
- * How much longer the outage may be through the proxy than for a Sentinel client, in milliseconds. It is half the time
- * for which the proxy trusts an unresponsive agent, which is the delay if the agents' replies were ignored. The
- * measured maximum was 60 ms on an idle machine and 427 ms on a busy one.
+ * How much longer the outage may be through the proxy than for a Sentinel client, in milliseconds. It allows for a busy
+ * machine.
  */
-const LATER_MS = 1500;
-
-/**
- * The connection attempts that a client may need if a server is available, allowing for a busy machine. Without a
- * server, it makes 100 per second.
- */
-const AT_ONCE = 2;
+const LATER_MS = 1000;
 
 /** A timeout below the test's own, so that a failure names the condition that was not met. */
 const SOON = { timeoutMs: 20_000 };
@@ -32,7 +26,7 @@ async function proxied() {
   const settled = async () => {
     const [masters, readers] = [await proxy.states('master'), await proxy.states('read')];
     return rehearsal.servers.every(
-      (pod) => masters[pod] === (pod === master ? 'UP' : 'DOWN') && readers[pod] === (pod === master ? 'DOWN' : 'UP'),
+      (pod) => masters[pod] === (pod === master ? 'UP' : 'MAINT') && readers[pod] === (pod === master ? 'MAINT' : 'UP'),
     );
   };
   await rehearsal.until(settled, 'the proxy does not know the roles');
@@ -73,9 +67,8 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
       const next = await rehearsal.masterOtherThan(master);
       expect(await rehearsal.healthy()).toBe(next);
       await rehearsal.until(async () => (await proxy.states('master'))[master] !== 'UP', 'the old master has its role');
-      // A client can reach the old master in the 0.1 s before the proxy updates. It can also reach the new master
-      // before a replica has connected, and strict rejects all writes until then.
-      for (const error of plain.errors) expect(error).toMatch(/^(READONLY|NOREPLICAS) /);
+      // A client can reach the new master before a replica has connected, and strict rejects all writes until then.
+      for (const error of plain.errors) expect(error).toMatch(/^NOREPLICAS /);
       plain.errors.clear();
       const count = plain.acks.length;
       await rehearsal.until(() => plain.acks.length > count, `nothing is written after the ${fault}`);
@@ -94,41 +87,29 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     const { rehearsal, master, proxy, client } = await proxied();
     const plain = client();
     await rehearsal.until(() => plain.acks.length > 100, 'nothing is written');
-    const state = async (server: string) => (await proxy.states('master'))[server];
+    const state = async (backend: string) => (await proxy.states(backend))[master];
     const writesOn = async (why: string) => {
       const count = plain.acks.length;
       await rehearsal.until(() => plain.acks.length > count + 100, `nothing is written ${why}`);
     };
 
+    const { connections } = plain;
     rehearsal.signalAgent(master, 'SIGKILL');
     await rehearsal.until(() => rehearsal.container(master, 'agent').restarts === 1, 'the agent is not back');
-    await rehearsal.until(async () => (await proxy.checks('master', master)).passing, 'the agent is not heard again');
+    await rehearsal.until(async () => (await state('reported')) === 'UP', 'the agent does not report again');
     await writesOn('while the agent is restarted');
-    // The client reconnects only if the restart outlasted the proxy's timeout. It then reconnects twice, and may need
-    // an extra attempt on a busy machine.
-    const { downs } = await proxy.checks('master', master);
-    expect(plain.connections).toBeLessThanOrEqual(1 + 2 * AT_ONCE * downs);
-    const before = plain.connections;
 
     rehearsal.signalAgent(master, 'SIGSTOP');
-    await rehearsal.until(async () => (await state(master)) === 'DOWN', 'a silent agent is believed for ever');
-    expect(await state(`${master}-last`)).toBe('UP');
+    await rehearsal.until(async () => (await state('reported')) === 'MAINT', 'the report does not expire');
     await writesOn('while the agent is away');
-    // The proxy disconnects the client, and routes it to the last known master, which is the same server.
-    const cutOff = plain.connections;
-    expect(cutOff - before).toBeLessThanOrEqual(AT_ONCE);
-    await sleep(3000);
-    expect(plain.connections).toBe(cutOff);
     rehearsal.signalAgent(master, 'SIGCONT');
-    await rehearsal.until(async () => (await state(master)) === 'UP', 'the agent is not heard again');
+    await rehearsal.until(async () => (await state('reported')) === 'UP', 'the agent does not report again');
     await writesOn('once the agent is back');
-    const back = plain.connections;
-    expect(back - cutOff).toBeLessThanOrEqual(AT_ONCE);
+    expect(plain.connections).toBe(connections);
 
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.freeze(pod);
-    await rehearsal.until(async () => (await state(master)) === 'DOWN', 'the fenced master is led to');
-    expect(await state(`${master}-last`)).toBe('NOLB');
-    await rehearsal.until(() => plain.connections > back, 'its client was not cut off');
+    await rehearsal.until(async () => (await state('master')) === 'MAINT', 'the fenced master is led to');
+    await rehearsal.until(() => plain.connections > connections, 'its client was not cut off');
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.thaw(pod);
     await rehearsal.healthy();
     await writesOn('after the fence');
@@ -140,9 +121,9 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     // The client's own timeout is too long to help.
     const plain = client({ patienceMs: 120_000 });
     await rehearsal.until(() => plain.acks.length > 100, 'nothing is written');
-    const states = () => proxy.states('master');
+    const states = () => proxy.states('reported');
     rehearsal.signalAgent(master, 'SIGSTOP');
-    await rehearsal.until(async () => (await states())[master] === 'DOWN', 'a silent agent is believed for ever');
+    await rehearsal.until(async () => (await states())[master] === 'MAINT', 'a silent agent is believed for ever');
     const connected = plain.acks.length;
     await rehearsal.until(() => plain.acks.length > connected + 100, 'nothing is written while the agent is away');
     rehearsal.freeze(master);
@@ -151,22 +132,13 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     // Until now, the client was waiting on an open connection to the frozen server.
     const count = plain.acks.length;
     await rehearsal.until(() => plain.acks.length > count + 100, 'it still waits for the one that was master', SOON);
-    expect((await states())[`${master}-last`], 'it was not cut off from that one because of its silence').toBe('UP');
 
-    await plain.stop();
-
-    // Two servers now count as the last master, and only one responds. New connections alternate between them, so this
-    // client needs a timeout.
-    const next = client();
-    await rehearsal.until(
-      async () => (await states())[`${heir}-last`] === 'UP',
-      'the heir is not noted as the last',
-      SOON,
-    );
+    // The agents of both masters are now unreachable. New connections must go to the later master.
     rehearsal.signalAgent(heir, 'SIGSTOP');
-    await rehearsal.until(async () => (await states())[heir] === 'DOWN', 'a silent agent is believed for ever');
-    const led = next.acks.length;
-    await rehearsal.until(() => next.acks.length > led + 100, 'it is led to the one that is gone', SOON);
+    await rehearsal.until(async () => (await states())[heir] === 'MAINT', 'a silent agent is believed for ever');
+    await plain.stop();
+    const next = client({ patienceMs: 120_000 });
+    await rehearsal.until(() => next.acks.length > 100, 'it is led to the one that is gone', SOON);
     rehearsal.signalAgent(heir, 'SIGCONT');
     rehearsal.thaw(master);
     await rehearsal.healthy();
@@ -206,6 +178,27 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     await rehearsal.until(async () => (await proxy.get('/startedz')).status === 503, 'it leads somewhere');
     expect((await proxy.get('/metrics')).text).toContain('haproxy_server_status{proxy="master",server="cache-0"');
     expect(await proxy.ask(['PING'], MASTER_PROXY_PORT)).toMatchObject({ kind: 'refused' });
+  });
+
+  it('returns to the real master if an isolated old master reported its role last', async () => {
+    const rehearsal = await rehearsed(PROPS);
+    const real = await FakePod.at(rehearsal.endpoints.addressOf('cache-0'), 'master');
+    const isolated = await FakePod.at(rehearsal.endpoints.addressOf('cache-1'), 'none');
+    const proxy = await RehearsedProxy.of(objectsOf(PROPS), rehearsal);
+    proxy.start();
+    const untilState = (backend: string, pod: string, state: string) =>
+      rehearsal.until(
+        async () => (await proxy.states(backend))[pod] === state,
+        `${backend}/${pod} is not ${state}`,
+        SOON,
+      );
+    await untilState('master', 'cache-0', 'UP');
+    isolated.says('master');
+    await untilState('master', 'cache-1', 'UP');
+    isolated.says('unsure');
+    await untilState('reported', 'cache-1', 'MAINT');
+    real.says('master');
+    await untilState('master', 'cache-0', 'UP');
   });
 
   it('starts even if no hostname resolves', async () => {

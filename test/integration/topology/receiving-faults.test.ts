@@ -107,7 +107,7 @@ it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only aft
   proxy.start();
   const offset = await load(rehearsal, await startFeeder(rehearsal));
   const isChecked = async () =>
-    (await proxy.checks('receiving', 'cache-1')).passing && (await proxy.states('master'))['cache-0'] === 'DOWN';
+    (await proxy.states('receiving'))['cache-1'] === 'UP' && (await proxy.states('master'))['cache-0'] === 'MAINT';
   await rehearsal.until(isChecked, 'the proxy has not checked the servers');
   expect((await proxy.get('/startedz')).status).toBe(200);
   const write = async () =>

@@ -86,9 +86,8 @@ function recordedHost(host: DriverHost, recorder: Recorder): DriverHost {
     observe: (observed, now) =>
       recorder.call('observe', now, (): Observation => {
         const due = host.observe(observed, now);
-        const { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered, switchover } =
-          observed;
-        const facts = { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered, switchover };
+        const { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, switchover } = observed;
+        const facts = { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, switchover };
         return { due, facts, votes: [...observed.sentinels.values()].map(({ vote }) => vote) };
       }).due,
     execute: (order) => recorder.call('execute', order, () => host.execute(order)),

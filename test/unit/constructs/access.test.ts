@@ -1,8 +1,7 @@
-import { Duration, Size } from 'cdk8s';
+import { Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { IMAGES } from '../../../src/contract/versions/images.js';
 import { Network, type RedisSentinelProps, Sentinels, Spread } from '../../../src/index.js';
-import { LONG_HOLD_MS } from '../../../src/programs/agent/http/long-polls.js';
 import { type PlainObject, synth } from './synth.js';
 
 const BOTH: RedisSentinelProps = { access: { master: true, read: true } };
@@ -155,12 +154,13 @@ describe('the proxies', () => {
 });
 
 test("each server's Service exposes every port that the proxies use", () => {
-  const [, checked] = /default-server check port ([0-9]+)/.exec(config) ?? [];
+  const { data } = manifest.all('ConfigMap').find(({ data }) => 'haproxy.cfg' in data);
+  const [, rolePort] = /ROLE_PORT = ([0-9]+)/.exec(data['follow.lua']) ?? [];
   const used = new Set([...config.matchAll(/^ *server .*:([0-9]+)/gm)].map(([, port]) => Number(port)));
-  expect([...used, Number(checked)]).toEqual([6379, 8379]);
+  expect([...used, Number(rolePort)]).toEqual([6379, 8380]);
   for (const name of ['cache-0', 'cache-1', 'cache-2']) {
     const offered = manifest.one('Service', name).spec.ports.map(({ port }: { port: number }) => port);
-    expect(offered).toEqual(expect.arrayContaining([6379, 8379]));
+    expect(offered).toEqual(expect.arrayContaining([6379, 8380]));
   }
 });
 
@@ -168,33 +168,14 @@ describe('haproxy.cfg', () => {
   const servers = (backend: string, from = config) =>
     section(`backend ${backend}`, from).filter((line) => line.startsWith('server '));
 
-  test("checks each server's role through its agent", () => {
-    expect(section('backend master')).toContain('option httpchk GET /readyz?of=master');
-    expect(section('backend read')).toContain('option httpchk GET /readyz?of=replica');
-    expect(servers('last')).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379"`));
-    for (const backend of ['master', 'last', 'read']) {
-      const checks = section(`backend ${backend}`).find((line) => line.startsWith('default-server')) ?? '';
-      expect(checks).toContain('check port 8379');
-      expect(checks).toContain('on-marked-down shutdown-sessions');
-      expect(checks).toContain('init-addr none');
-      // A backup entry has the same host name as its primary entry, and would otherwise never get an address.
-      expect(checks).toContain('resolve-opts allow-dup-ip');
+  test('leaves the choice of servers to the Lua script', () => {
+    expect(section('global')).toContain('lua-load follow.lua');
+    for (const backend of ['master', 'read', 'reported']) {
+      expect(servers(backend)).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379" init-addr none`));
+      expect(section(`backend ${backend}`).join()).toContain(
+        'default-server disabled on-marked-down shutdown-sessions',
+      );
     }
-  });
-
-  test('keeps routing to the last master while its agent restarts, until another master appears', () => {
-    expect(section('backend last')).toContain('option httpchk GET /readyz?of=master&unsure=404');
-    const [, everyMs, failures] = /fastinter (\d+)ms .* fall (\d+) /.exec(section('backend last').join('\n')) ?? [];
-    const [, answerMs] = /^timeout check (\d+)ms$/m.exec(section('backend last').join('\n')) ?? [];
-    expect(Number(answerMs)).toBeGreaterThan(LONG_HOLD_MS);
-    // The kubelet's restart back-off is at most five minutes.
-    expect(Number(everyMs) * Number(failures)).toBeGreaterThan(5 * 60_000);
-    expect(servers('master')).toEqual([
-      ...[0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379" on-marked-up shutdown-backup-sessions`),
-      ...[0, 1, 2].map((i) => `server cache-${i}-last "\${SERVER_${i}}:6379" no-check track last/cache-${i} backup`),
-    ]);
-    expect(section('backend master')).toContain('option allbackups');
-    expect(config).not.toMatch(/default_backend last/);
   });
 
   test("takes each server's Service name from an environment variable", () => {
@@ -205,18 +186,8 @@ describe('haproxy.cfg', () => {
     expect(env).toContainEqual({ name: 'SERVER_2', value: 'cache-2.$(NAMESPACE).svc.cluster.local.' });
   });
 
-  test('routes reads to the master only while there is no replica', () => {
-    expect(
-      servers('read')
-        .slice(0, 3)
-        .every((line) => line.endsWith('on-marked-up shutdown-backup-sessions')),
-    ).toBe(true);
-    expect(servers('read').slice(3)).toEqual(
-      [0, 1, 2].map(
-        (i) => `server cache-${i}-as-master "\${SERVER_${i}}:6379" no-check track master/cache-${i} backup`,
-      ),
-    );
-    expect(configOf({ access: { master: true } })).not.toMatch(/backend read|of=replica/);
+  test('has a read backend only for the read Service', () => {
+    expect(configOf({ access: { master: true } })).not.toMatch(/backend read/);
   });
 
   test('allows idle clients and detects dead connections with TCP keepalive', () => {
@@ -232,20 +203,6 @@ describe('haproxy.cfg', () => {
   test('replaces an address as soon as DNS returns another', () => {
     expect(section('resolvers cluster').join()).not.toContain('hold obsolete');
   });
-
-  // If a server's node is gone, its check fails after 500 ms and then every 400 ms.
-  test.each([
-    [1, 3],
-    [2, 5],
-    [3, 7],
-    [10, 7],
-  ])(
-    'tolerates an unreachable agent for about downAfter (%i s), but at most 3 s: %i failures',
-    (downAfter, failures) => {
-      const failover = { downAfter: Duration.seconds(downAfter), tiltPeriod: Duration.seconds(Math.max(downAfter, 3)) };
-      expect(configOf({ ...BOTH, failover })).toContain(` fastinter 300ms downinter 100ms fall ${failures} rise 1 `);
-    },
-  );
 
   test.each([
     ['128Mi', 2457],
@@ -284,7 +241,7 @@ describe('the NetworkPolicies', () => {
   test('allow the proxies to reach servers and agents, but not Sentinels', () => {
     const { ingress } = policy('cache');
     const open = ingress.filter(({ from }: PlainObject) => JSON.stringify(from).includes('"proxy"'));
-    expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 8379));
+    expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 8380));
   });
 
   test("admit clients and metrics scrapers to the proxies, and restrict the proxies' egress", () => {
@@ -296,7 +253,7 @@ describe('the NetworkPolicies', () => {
     // The members are admitted for the connection tests of `status`.
     expect(ingress[0].from).toEqual([toServers[0], ...toServers.slice(2)]);
     expect(ingress[1].ports).toEqual(ports(8404));
-    expect(egress[0].ports).toEqual(ports(6379, 8379));
+    expect(egress[0].ports).toEqual(ports(6379, 8380));
     expect(egress[0].to[0].podSelector.matchExpressions[0].values).toEqual(['server', 'sentinel']);
     expect(egress).toHaveLength(2);
   });

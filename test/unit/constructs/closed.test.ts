@@ -74,7 +74,7 @@ function flows(manifest: { objects: PlainObject[]; all(kind: string): PlainObjec
     return rules.some((rule) => isFor(rule, side, other) && rule.ports.some((one: PlainObject) => one.port === port));
   };
   const source = peers[from] as Peer;
-  const ports = [53, 443, 6379, 6380, 8080, 8379, 8402, 8403, 8404, 9121, 26379];
+  const ports = [53, 443, 6379, 6380, 8080, 8379, 8380, 8402, 8403, 8404, 9121, 26379];
   return Object.entries(peers).flatMap(([name, target]) =>
     ports
       .filter((port) => allows(source, 'egress', 'to', target, port) && allows(target, 'ingress', 'from', source, port))
@@ -93,7 +93,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
   it.each([
     ['server', [...members, ...proxies, 'dns:53']],
     ['sentinel', [...members, ...proxies, 'dns:53']],
-    ['proxy', ['server:6379', 'sentinel:6379', 'server:8379', 'sentinel:8379', 'dns:53']],
+    ['proxy', ['server:6379', 'sentinel:6379', 'server:8380', 'sentinel:8380', 'dns:53']],
     [
       'verification',
       [
@@ -116,7 +116,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
     expect(new Set(flows(manifest, 'secret').map((flow) => flow.split(':')[1]))).toEqual(new Set(['443']));
   });
 
-  const forClients = ['server:6379', 'sentinel:6379', 'server:26379', 'sentinel:26379', 'proxy:8402', 'proxy:8403'];
+  const forClients = [...[6379, 8380, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]), ...proxies];
   it.each([
     ['client', forClients],
     ['client of shop', forClients],
@@ -143,7 +143,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
 
 it('the default topology admits its clients, but no metrics scrapers or other pods', () => {
   const manifest = synth({ namespace: HERE, metrics: { exporter: true } });
-  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379']);
+  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379', 'server:8380']);
   for (const stranger of ['client of shop', 'prometheus', 'neighbour', 'the internet']) {
     expect(ofParts(flows(manifest, stranger)), stranger).toEqual([]);
   }

@@ -916,7 +916,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { replicas: 0 } }',
     by: 'rules',
     message:
-      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use the default of 2, so that one proxy serves while the other is replaced. The number is limited because each proxy polls every agent.",
+      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use the default of 2, so that one proxy serves while the other is replaced. The number is limited because each proxy connects to every agent.",
   },
   {
     topology: 'access: { master: { replicas: 2 }, read: { replicas: 3 } }',

@@ -40,7 +40,7 @@ export function proxyAlerts(monitored: MonitoredTopology): AlertProps[] {
       name: 'ProxyWithoutMaster',
       severity: 'critical',
       expr: unlessReceiving(
-        `max ${BY_POD} (${series.other('haproxy_backend_active_servers', { proxy: 'master' })}) == 0`,
+        `max ${BY_POD} (${series.other('haproxy_backend_active_servers', { proxy: 'reported' })}) == 0`,
         monitored,
       ),
       forSeconds: new AlertDurations(monitored).forMaster,

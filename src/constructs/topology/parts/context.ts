@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 import { clientLabels } from '../../../contract/labels.js';
 import { Names } from '../../../contract/names.js';
 import { SENTINEL_PORT } from '../../../contract/ports.js';
-import type { ProxyRole } from '../../access/proxy-config.js';
+import type { ProxyRole } from '../../access/haproxy.js';
 import type { PartProps } from '../../kube/objects.js';
 import type { Secrets } from '../../kube/pod-set.js';
 import type { TlsSecret } from '../../kube/tls-volume.js';

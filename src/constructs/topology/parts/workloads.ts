@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
+import type { ProxyRole } from '../../access/haproxy.js';
 import { Proxies } from '../../access/proxies.js';
-import type { ProxyRole } from '../../access/proxy-config.js';
 import {
   ExternalServices,
   PodServices,

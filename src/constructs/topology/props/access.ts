@@ -153,7 +153,7 @@ export function* accessRules(
       ['access', name, 'replicas'],
       `'access.${name}.replicas' must be a whole number from 1 to ${MAX_PROXIES}`,
       replicas,
-      `Remove it to use the default of ${DEFAULT_PROXIES}, so that one proxy serves while the other is replaced. The number is limited because each proxy polls every agent.`,
+      `Remove it to use the default of ${DEFAULT_PROXIES}, so that one proxy serves while the other is replaced. The number is limited because each proxy connects to every agent.`,
     );
   }
   const [masterReplicas, readReplicas] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];

@@ -50,11 +50,6 @@ import {
 
 /** How long a replaced master keeps its clients while the Sentinels do not report the new master yet. */
 const ANNOUNCEMENT_WAIT_MS = 100;
-/**
- * The time that proxies need to find the new master: their 100 ms check interval
- * (src/constructs/access/proxy-config.ts), plus 50 ms for the reply.
- */
-const PROXY_DISCOVERY_MS = 150;
 
 /** The facts that `decideMember` needs from the other decisions. */
 export interface MemberInput {
@@ -203,9 +198,8 @@ function decideDemotion(
     const needs = { sentinels: epoch >= term.epoch ? 0 : 20 };
     return { ...idle({ staysMaster: true, replaced }, 'waiting for the announcement', needs), again: 20 };
   }
-  const staysMaster = observed.isProxied === true && waited < PROXY_DISCOVERY_MS;
-  const step = idle({ staysMaster, replaced: { ...replaced, hasRedirected: true } }, 'redirecting the clients');
-  return { ...step, orders: staysMaster && !replaced.hasRedirected ? [{ do: 'drop-clients' }] : [], again: 10 };
+  const redirected = { staysMaster: false, replaced: { ...replaced, hasRedirected: true } };
+  return { ...idle(redirected, 'redirecting the clients'), again: 10 };
 }
 
 /** Returns the server's position once it can no longer change. A server that has not started is sealed by nature. */

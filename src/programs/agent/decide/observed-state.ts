@@ -275,8 +275,6 @@ export interface ObservedState {
   readonly stopRequestedAt?: number;
   /** The latest request from `cdkrs switchover`. */
   readonly switchover?: ReceivedSwitchover;
-  /** Whether a proxy polls this agent to find the master. */
-  readonly isProxied?: boolean;
   /** Whether the pod's relay has exited or hangs, so that the pod serves no clients. Only `durable` has a relay. */
   readonly isGatewayDown?: boolean;
   /** The server process that a client has made a writable replica. Its offset does not reflect that client's writes. */

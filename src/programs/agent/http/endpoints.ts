@@ -56,9 +56,6 @@ export function createEndpoints(
     },
     incarnation: () => running()?.incarnation,
     switchover: () => running()?.context,
-    onProxyCheck(of) {
-      if (of === 'master') running()?.onProxyCheck();
-    },
     refresh: (timeoutMs) =>
       Promise.race([
         Promise.all([volume?.refresh(), running()?.workload?.refresh()]),

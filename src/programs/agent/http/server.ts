@@ -13,7 +13,7 @@ import {
 import type { IncarnationEndpoint } from '../observe/incarnation.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
 import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
-import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
+import type { LongPolls } from './long-polls.js';
 import { type SwitchoverEndpoint, serveIncarnation, serveSwitchover } from './signed-requests.js';
 
 /**
@@ -27,7 +27,6 @@ export interface AgentEndpoints {
   startedz(): string | undefined;
   /** Returns why the pod is not ready in the given role, or undefined if it is ready. */
   readyz(of: ReadinessKind): NotReady | undefined;
-  onProxyCheck(of: ReadinessKind): void;
   /** Returns what the `/incarnation` handler needs, or undefined until the agent has started. */
   incarnation(): IncarnationEndpoint | undefined;
   /** Returns what the `/switchover` handler needs, or undefined until the agent has started. */
@@ -70,7 +69,7 @@ export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps):
       [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(endpoints.livez()),
       '/startedz': () => probeReply(endpoints.startedz()),
-      '/readyz': (exchange) => readyz(exchange, endpoints, longPolls),
+      '/readyz': (exchange) => readyz(exchange, endpoints),
       '/metrics': (exchange) => afterRefresh(exchange, SCRAPE_WAIT_MS, () => metricsReply(endpoints.metrics())),
       '/status': (exchange) =>
         exchange.query.has('refresh') ? afterRefresh(exchange, STATUS_WAIT_MS, status) : status(),
@@ -78,34 +77,8 @@ export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps):
   });
 }
 
-/**
- * Handles `/readyz`. The kubelet gets its reply at once. The reply to a proxy's health check is delayed until the
- * result changes or a timeout expires.
- */
-function readyz(
-  { query, request, response }: HttpExchange,
-  endpoints: AgentEndpoints,
-  longPolls: LongPolls,
-): HttpReply | undefined {
+function readyz({ query }: HttpExchange, endpoints: AgentEndpoints): HttpReply {
   const of = READINESS.find((part) => part === query.get('of'));
   if (!of) return { status: 400, body: `'of' must be one of ${READINESS.join(', ')}, got '${query.get('of') ?? ''}'` };
-  const current = () => probeReply(endpoints.readyz(of)?.reason);
-  const proxyState = parseProxyState(request.headers['x-haproxy-server-state']);
-  if (!proxyState) return current();
-  endpoints.onProxyCheck(of);
-  const isLongHold = query.get('unsure') === '404';
-  const replyIfChanged = (): boolean => {
-    const problem = endpoints.readyz(of);
-    const status = statusFor(proxyState, problem && { ...problem, certain: problem.certain || isLongHold });
-    if (status !== undefined) sendReply(response, { status, body: problem?.reason ?? 'ok' });
-    return status !== undefined;
-  };
-  if (replyIfChanged()) return undefined;
-  const release = longPolls.hold(
-    replyIfChanged,
-    () => sendReply(response, current()),
-    isLongHold ? LONG_HOLD_MS : HOLD_MS,
-  );
-  request.socket.once('close', release);
-  return undefined;
+  return probeReply(endpoints.readyz(of)?.reason);
 }

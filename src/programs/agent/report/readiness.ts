@@ -16,6 +16,8 @@ export interface NotReady {
   readonly certain: boolean;
 }
 
+export const RECEIVING_DATA: NotReady = { reason: 'the topology is receiving data', certain: true };
+
 /** Returns why the pod is not ready in the given role, or undefined if it is ready. */
 export function whyNotReady(
   of: ReadinessKind,
@@ -36,13 +38,13 @@ export function whyNotReady(
 /**
  * Checks readiness while the topology imports data. Returns why the pod is not ready, or undefined if it is.
  * - The kubelet's probes succeed even without data, so that the Services have endpoints before the cutover.
- * - A proxy's check for a master always fails.
- * - A proxy's check for a replica succeeds only on a standby site.
+ * - The check for a master always fails.
+ * - The check for a replica succeeds only on a standby site.
  */
 function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
   const { plan, servers } = observed;
   if (of === 'sentinel' || (of === 'replica' && servesAsStandby(observed))) return undefined;
-  if (of !== 'redis') return certain('the topology is receiving data');
+  if (of !== 'redis') return RECEIVING_DATA;
   const contact = servers.get(plan.me)?.contact ?? 'unknown';
   return contact === 'answered' ? undefined : uncertain(`the server does not reply (${contact})`);
 }

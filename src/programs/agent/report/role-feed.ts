@@ -1,17 +1,19 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import type { NotReady, ReadinessKind } from './readiness.js';
+import { type NotReady, RECEIVING_DATA, type ReadinessKind } from './readiness.js';
 
 /**
  * The server's role, as the agent reports it to the proxies. `none` means that they must not route clients to this
  * server. `unsure` means that the agent cannot confirm a role, but has no evidence that the previous role has changed.
+ * `receiving` is like `none`, but lets a proxy start, because the topology has no master while it imports data.
  */
-export type RoutingRole = 'master' | 'replica' | 'none' | 'unsure';
+export type RoutingRole = 'master' | 'replica' | 'receiving' | 'none' | 'unsure';
 
-/** Derives the role from the same readiness checks that the proxies use. */
+/** Derives the role from the readiness checks. */
 export function roleOf(readyz: (of: ReadinessKind) => NotReady | undefined): RoutingRole {
   const master = readyz('master');
   if (!master) return 'master';
   if (!readyz('replica')) return 'replica';
+  if (master === RECEIVING_DATA) return 'receiving';
   return master.certain ? 'none' : 'unsure';
 }
 
@@ -32,7 +34,7 @@ const MAX_UNREAD_BYTES = 1024;
 const KEEPALIVE = /^\n{1,64}$/;
 
 /**
- * Streams the role of this pod's server to the proxies in application pods. Each proxy receives a line with the role
+ * Streams the role of this pod's server to the shared and sidecar proxies. Each proxy receives a line with the role
  * when it connects, when the role changes, and every few seconds.
  *
  * This is the only port of the agent that clients can reach. For safety, a client that sends anything but newlines is

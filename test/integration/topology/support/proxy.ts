@@ -37,6 +37,7 @@ export class RehearsedProxy {
     const config: string = data[CONFIG];
     expect(config).toContain(CLUSTER_DNS);
     writeFileSync(this.file, config.replace(CLUSTER_DNS, `nameserver cluster ${names.address}`));
+    writeFileSync(join(this.folder, 'follow.lua'), data['follow.lua']);
     onTestFinished(() => this.close());
   }
 
@@ -96,25 +97,13 @@ export class RehearsedProxy {
     return outcome;
   }
 
-  /** Returns the state of each server in a backend, such as `UP` or `DOWN`. */
+  /** Returns the state of each server in a backend, which is `UP` if enabled and otherwise `MAINT`. */
   async states(backend: string): Promise<Record<string, string>> {
     const { text } = await this.get('/metrics?scope=server');
     const lines = text.matchAll(/^haproxy_server_status\{proxy="(\w+)",server="([\w-]+)",state="(\w+)"\} 1$/gm);
     return Object.fromEntries(
       [...lines].filter(([, proxy]) => proxy === backend).map(([, , server, state]) => [server, state]),
     );
-  }
-
-  /** Returns whether a server's last health check passed, and how often the server has been marked down. */
-  async checks(backend: string, server: string): Promise<{ passing: boolean; downs: number }> {
-    const { text } = await this.get('/metrics?scope=server');
-    const value = (metric: string, more = '') =>
-      Number(
-        new RegExp(`^haproxy_server_${metric}\\{proxy="${backend}",server="${server}"${more}\\} (\\d+)$`, 'm').exec(
-          text,
-        )?.[1],
-      );
-    return { passing: value('check_status', ',state="L7OK"') === 1, downs: value('check_up_down_total') };
   }
 
   private get file(): string {

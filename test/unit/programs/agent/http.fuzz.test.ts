@@ -8,7 +8,6 @@ import { freshAddress } from '../../../support/agent/addresses.js';
 const PORT = 8379;
 const PAGES: AgentEndpoints = {
   livez: () => undefined,
-  onProxyCheck: () => {},
   incarnation: () => undefined,
   switchover: () => undefined,
   startedz: () => undefined,

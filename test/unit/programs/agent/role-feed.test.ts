@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { NotReady } from '../../../../src/programs/agent/report/readiness.js';
+import { type NotReady, RECEIVING_DATA } from '../../../../src/programs/agent/report/readiness.js';
 import { RoleFeed, type RoutingRole, roleOf } from '../../../../src/programs/agent/report/role-feed.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 
@@ -13,6 +13,8 @@ it.each<[RoutingRole, NotReady | undefined, NotReady | undefined]>([
   ['replica', CERTAINLY, undefined],
   ['none', CERTAINLY, CERTAINLY],
   ['none', CERTAINLY, PERHAPS],
+  ['receiving', RECEIVING_DATA, RECEIVING_DATA],
+  ['replica', RECEIVING_DATA, undefined],
   ['unsure', PERHAPS, PERHAPS],
 ])('the role %s is derived from the master and replica readiness checks', (role, master, replica) => {
   expect(roleOf((of) => (of === 'master' ? master : replica))).toBe(role);

@@ -57,7 +57,7 @@ export class History {
     }
     for (const name of ['abc', 'xyz']) {
       const pod = { namespace, topology, pod: `${topology}-proxy-${name}`, endpoint: 'haproxy' };
-      this.add('haproxy_backend_active_servers', { ...pod, proxy: 'master' }, 1);
+      this.add('haproxy_backend_active_servers', { ...pod, proxy: 'reported' }, 1);
     }
     this.add(
       'redis_sentinel_archive_healthy',

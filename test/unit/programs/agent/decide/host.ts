@@ -124,10 +124,10 @@ export class WorldHost implements DriverHost {
   }
 
   private files() {
-    const { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, isProxied, cpu } = this.world;
+    const { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, cpu } = this.world;
     const requests = { stopRequestedAt, promoteOrdered, switchover: this.world.switchover };
     const { epochRecord } = this.world;
-    return { server, sentinel, data, epochRecord, sentinelState, ...requests, isProxied, sentinelCpu: cpu };
+    return { server, sentinel, data, epochRecord, sentinelState, ...requests, sentinelCpu: cpu };
   }
 
   private haveFilesChanged(): boolean {

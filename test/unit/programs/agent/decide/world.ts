@@ -62,7 +62,6 @@ export class World {
   stopRequestedAt?: number;
   promoteOrdered = false;
   switchover?: ObservedState['switchover'];
-  isProxied = false;
   cpu?: ObservedState['sentinelCpu'];
   /** How many replicas confirm a write. Undefined means that WAIT gets no reply. */
   confirms: number | undefined;

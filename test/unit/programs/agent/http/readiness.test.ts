@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/agent.js';
-import { type ProxyState, parseProxyState, statusFor } from '../../../../../src/programs/agent/http/long-polls.js';
-import { type NotReady, type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/report/readiness.js';
+import { type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/report/readiness.js';
 import {
   ME,
   NOW,
@@ -131,32 +130,5 @@ describe('the response to an HAProxy check', () => {
   ])('distinguishes certain from uncertain failures of the %s check: %s', (of, _, input, certain) => {
     const { observed, memory } = observedState(input);
     expect(whyNotReady(of, observed, memory, NOW)?.certain).toBe(certain);
-  });
-
-  it.each([
-    ['UP; name=master/cache-0; node=x', 'up'],
-    ['UP 4/4; name=master/cache-0', 'up'],
-    ['UP 3/4; name=master/cache-0', 'failing'],
-    ['NOLB; name=master/cache-0', 'stopping'],
-    ['NOLB 2/4; name=master/cache-0', 'stopping'],
-    ['DOWN; name=master/cache-0', 'down'],
-    ['DOWN 1/2; name=master/cache-0', 'down'],
-    ['MAINT', undefined],
-    [undefined, undefined],
-  ] as const)('depends on the server state header: %s', (header, belief) => {
-    expect(parseProxyState(header)).toBe(belief);
-  });
-
-  const CERTAIN: NotReady = { reason: 'a replica', certain: true };
-  const DOUBT: NotReady = { reason: 'starting', certain: false };
-  it.each<[ProxyState, number | undefined, number | undefined, number | undefined]>([
-    // The columns are the status if ready, if certainly not ready, and if uncertain. Undefined means that the check is
-    // held.
-    ['up', undefined, 404, 503],
-    ['failing', 200, 404, 503],
-    ['stopping', 200, 503, 503],
-    ['down', 200, undefined, undefined],
-  ])('in state %s is %s if ready, %s if certainly not ready, and %s if uncertain', (belief, ready, certain, doubt) => {
-    expect([undefined, CERTAIN, DOUBT].map((why) => statusFor(belief, why))).toEqual([ready, certain, doubt]);
   });
 });

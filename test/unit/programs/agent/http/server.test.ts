@@ -1,8 +1,7 @@
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { HOLD_MS, LongPolls } from '../../../../../src/programs/agent/http/long-polls.js';
+import { LongPolls } from '../../../../../src/programs/agent/http/long-polls.js';
 import { type AgentEndpoints, serveEndpoints } from '../../../../../src/programs/agent/http/server.js';
-import type { NotReady } from '../../../../../src/programs/agent/report/readiness.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';
 
 describe('the HTTP server', () => {
@@ -10,7 +9,6 @@ describe('the HTTP server', () => {
     const host = freshAddress();
     const all: AgentEndpoints = {
       livez: () => undefined,
-      onProxyCheck: () => {},
       incarnation: () => undefined,
       switchover: () => undefined,
       startedz: () => undefined,
@@ -27,7 +25,7 @@ describe('the HTTP server', () => {
       const response = await fetch(`http://${host}:8379${path}`, init);
       return { status: response.status, text: await response.text(), type: response.headers.get('content-type') };
     };
-    return { host, held, get };
+    return { host, get };
   }
 
   it('responds to probes with a reason', async () => {
@@ -48,71 +46,8 @@ describe('the HTTP server', () => {
     expect(await get(path)).toMatchObject({ status, text: expect.stringContaining(text) });
   });
 
-  const believing = (state: string) => ({ headers: { 'X-Haproxy-Server-State': state } });
-
-  it('reports which role a proxy checks, and ignores requests without the HAProxy header', async () => {
-    const asked: string[] = [];
-    const { get } = await serving({
-      readyz: () => ({ reason: 'not', certain: false }),
-      onProxyCheck: (of) => asked.push(of),
-      incarnation: () => undefined,
-      switchover: () => undefined,
-    });
-    await get('/readyz?of=redis');
-    await get('/readyz?of=master');
-    expect(asked).toEqual([]);
-    await get('/readyz?of=master', believing('UP; name=master/cache-0'));
-    await get('/readyz?of=replica', believing('UP; name=read/cache-0'));
-    expect(asked).toEqual(['master', 'replica']);
-  });
-
-  it('holds an HAProxy check until the state differs from the one in its header', async () => {
-    let why: NotReady | undefined;
-    const { get, held } = await serving({ readyz: () => why });
-    const answer = get('/readyz?of=master', believing('UP; name=master/cache-0'));
-    await until(() => held.size === 1);
-    held.recheck();
-    expect(held.size).toBe(1);
-    why = { reason: 'a switchover is in progress', certain: true };
-    held.recheck();
-    expect(await answer).toMatchObject({ status: 404, text: 'a switchover is in progress\n' });
-    expect(held.size).toBe(0);
-  });
-
-  it.each([
-    ['/readyz?of=master', 503],
-    ['/readyz?of=master&unsure=404', 404],
-  ])('responds to HAProxy with 503 if uncertain, or with 404 on request: %s', async (path, status) => {
-    const { get } = await serving({ readyz: () => ({ reason: 'starting', certain: false }) });
-    expect(await get(path, believing('UP'))).toMatchObject({ status, text: 'starting\n' });
-  });
-
-  it.each([
-    ['UP', undefined, 200],
-    ['DOWN', { reason: 'the server is a replica', certain: true }, 503],
-  ])('responds to a held HAProxy check after 0.25 s at the latest: %s', async (state, why, status) => {
-    const { get, held } = await serving({ readyz: () => why });
-    const asked = performance.now();
-    expect(await get('/readyz?of=master', believing(state))).toMatchObject({ status });
-    // Timers can fire slightly early.
-    expect(performance.now() - asked).toBeGreaterThan(HOLD_MS - 5);
-    expect(held.size).toBe(0);
-  });
-
-  it('holds a check with unsure=404 for longer', async () => {
-    let why: NotReady | undefined;
-    const { get, held } = await serving({ readyz: () => why });
-    const answer = get('/readyz?of=master&unsure=404', believing('UP'));
-    await until(() => held.size === 1);
-    await new Promise((resolve) => setTimeout(resolve, 2 * HOLD_MS));
-    expect(held.size).toBe(1);
-    why = { reason: 'starting', certain: false };
-    held.recheck();
-    expect(await answer).toMatchObject({ status: 404 });
-  });
-
   // The state can change just as the hold expires, before the connection has closed.
-  it('responds to a held check only once', () => {
+  it('responds to a held request only once', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const held = new LongPolls();
@@ -121,22 +56,13 @@ describe('the HTTP server', () => {
     held.hold(
       () => isWrong && answers.push('changed') > 0,
       () => answers.push('late'),
+      250,
     );
     isWrong = true;
     held.recheck();
-    vi.advanceTimersByTime(HOLD_MS);
+    vi.advanceTimersByTime(250);
     expect(answers).toEqual(['changed']);
     expect(held.size).toBe(0);
-  });
-
-  it('drops a held check when the client disconnects', async () => {
-    const { get, held } = await serving();
-    const leaving = new AbortController();
-    const answer = get('/readyz?of=master', { ...believing('UP'), signal: leaving.signal }).catch(() => 'left');
-    await until(() => held.size === 1);
-    leaving.abort();
-    expect(await answer).toBe('left');
-    await until(() => held.size === 0);
   });
 
   it('serves its status as JSON', async () => {
@@ -169,7 +95,3 @@ describe('the HTTP server', () => {
     await ended('GET /livez HTTP/1.1\r\n');
   }, 30_000);
 });
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 1));
-}
