@@ -4,7 +4,7 @@
 export type { BindableContainer, BindableWorkload, BindOptions } from './constructs/access/client-access.js';
 export type { ExternalAccessOptions, ServiceOptions } from './constructs/access/services.js';
 export type { SidecarOptions } from './constructs/access/sidecar.js';
-export type { FailoverOptions, PollPeriods } from './constructs/agent/failover-options.js';
+export type { FailoverOptions, PollPeriods } from './constructs/agent/environment.js';
 export {
   type ApplicationUser,
   Auth,

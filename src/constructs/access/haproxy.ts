@@ -1,6 +1,6 @@
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
-import type { ServerPorts } from '../server/ports.js';
+import type { ServerPorts } from '../server/profile.js';
 
 interface BackendProps {
   /** The names of the servers' Services, by ordinal. */

@@ -17,7 +17,6 @@ import {
 import { addService, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
 import type { Listener } from '../network/topology-network-policy.js';
 import type { Profile } from '../server/profile.js';
-import type { ProxyRole } from './haproxy.js';
 
 /**
  * The ports that the Services can have.
@@ -25,7 +24,7 @@ import type { ProxyRole } from './haproxy.js';
  * The entries `master` and `members` refer to their `targetPort` by name, because the pods' port numbers differ between
  * the `strict` and `durable` profiles. The name reaches both old and new pods while a profile change rolls out.
  */
-const PORTS = {
+export const SERVICE_PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },
   sentinel: { name: 'sentinel', port: SENTINEL_PORT, targetPort: 'sentinel' },
   agent: { name: 'agent', port: AGENT_PORT, targetPort: 'agent' },
@@ -39,7 +38,7 @@ const PORTS = {
 } satisfies Record<string, ServicePort>;
 
 /** Returns the ports of each server's Service. */
-export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof PORTS)[] {
+export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof SERVICE_PORTS)[] {
   const { fence, holdsReplies } = profile.values;
   const relayPorts = holdsReplies ? (['read'] as const) : [];
   if (fence) return ['server', 'role', 'front', 'agent', 'peer', 'master', 'members', ...relayPorts];
@@ -52,7 +51,7 @@ export interface PodServicesProps extends PartProps {
   readonly pods: readonly string[];
   /** The name of the StatefulSet's headless Service. */
   readonly headless: string;
-  readonly ports: readonly (keyof typeof PORTS)[];
+  readonly ports: readonly (keyof typeof SERVICE_PORTS)[];
 }
 
 /**
@@ -65,7 +64,7 @@ export interface PodServicesProps extends PartProps {
 export class PodServices extends Construct {
   constructor(scope: Construct, id: string, props: PodServicesProps) {
     super(scope, id);
-    const ports = props.ports.map((port) => PORTS[port]);
+    const ports = props.ports.map((port) => SERVICE_PORTS[port]);
     for (const pod of props.pods) {
       addService(this, pod, metadata(props, pod, props.component), {
         publishNotReadyAddresses: true,
@@ -105,46 +104,17 @@ export interface ServiceOptions {
 export interface ClientServiceProps extends PartProps {
   readonly name: string;
   readonly service: ServiceOptions;
-}
-
-interface SentinelServiceProps extends ClientServiceProps {
+  readonly port: ServicePort;
   readonly component: Component;
-  readonly profile: Profile;
+  /** The pods that the Service selects. @default - those of `component` */
+  readonly pods?: Component;
 }
 
-/** The Service in front of all Sentinels, for clients that accept only one address. */
-export class SentinelService extends Construct {
-  constructor(scope: Construct, id: string, props: SentinelServiceProps) {
-    super(scope, id);
-    addClientService(
-      this,
-      props,
-      props.profile.values.fence ? PORTS.front : PORTS.sentinel,
-      'sentinel',
-      props.component,
-    );
-  }
-}
-
-/**
- * The `master` or `read` Service. It exposes port 6379, and routes to the proxy pods' port named `master` or `read`.
- */
-export class ProxyService extends Construct {
-  constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly role: ProxyRole }) {
-    super(scope, id);
-    addClientService(this, props, { ...PORTS.redis, targetPort: props.role }, 'proxy');
-  }
-}
-
-export function addClientService(
-  scope: Construct,
-  props: ClientServiceProps,
-  port: ServicePort,
-  component: Component,
-  pods = component,
-): void {
+/** Adds a Service with one port, whose type and annotations the user can choose. */
+export function addClientService(scope: Construct, id: string, props: ClientServiceProps): Construct {
+  const { name, port, component, pods = component } = props;
   const { annotations, nodePort, ...options } = props.service;
-  addService(scope, 'Resource', metadata(props, props.name, component, { annotations }), {
+  return addService(scope, id, metadata(props, name, component, { annotations }), {
     ...options,
     selector: selector(props.topology, pods),
     ports: [{ ...port, nodePort }],

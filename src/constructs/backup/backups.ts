@@ -7,7 +7,6 @@ import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { BACKUP_PROGRAM, CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, ARCHIVE_PORT, FEED_PORT, REDIS_PORT } from '../../contract/ports.js';
-import { GeneratedSecret } from '../auth/password.js';
 import {
   type ContainerResources,
   container,
@@ -18,9 +17,8 @@ import {
 } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { KubeCronJob, KubeDeployment, KubeJob } from '../kube/k8s.js';
-import { addServiceAccount, addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
+import { addServiceAccount, addWorkload, metadata, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import type { SecretKey } from '../kube/pod-set.js';
 import { IGNORE_DISRUPTIONS, podTemplate, REDIS_USER } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';
 import { prefixed, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
@@ -307,30 +305,4 @@ class Archive extends Construct {
       }),
     });
   }
-}
-
-export interface BackupPasswordOptions {
-  readonly backup?: ResolvedBackup;
-  readonly images: { readonly node: string };
-  readonly resources: { readonly jobs: ContainerResources };
-}
-
-/**
- * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
- * `backup.passwordSecret` is set. The password is independent of the topology's password, so that the pods that take
- * backups hold no password that allows writes.
- */
-export function addBackupPassword(scope: Construct, part: PartProps, options: BackupPasswordOptions): SecretKey {
-  const existing = options.backup?.passwordSecret;
-  const secret = { name: existing ?? new Names(part.topology).backupSecret, key: 'password' };
-  if (existing === undefined) {
-    new GeneratedSecret(scope, 'BackupPassword', {
-      ...part,
-      secretName: secret.name,
-      secretKey: secret.key,
-      image: options.images.node,
-      resources: options.resources.jobs,
-    });
-  }
-  return secret;
 }

@@ -2,7 +2,7 @@ import { type Component, type Labels, labels, selector } from '../../contract/la
 import { amountOf, MIB } from '../schema/quantities.js';
 import { EPHEMERAL_STORAGE } from './container.js';
 import type { PartProps, PodTemplate } from './objects.js';
-import type { ContainerSpec, PodSpec, Probe, SidecarSpec, Volume } from './pod.js';
+import type { ContainerSpec, PodSpec, Probe, Volume } from './pod.js';
 import { type PodOptions, Spread, type SpreadOptions } from './pod-options.js';
 import { allContainers, mapContainers, withRuntime } from './pod-runtime.js';
 import { nameOf } from './reference.js';
@@ -59,7 +59,7 @@ export function podTemplate(props: PodTemplateProps): PodTemplate {
     nodeSelector: pod.nodeSelector,
     tolerations: pod.tolerations,
     ...placement(props),
-    initContainers: props.sidecars?.map((sidecar): SidecarSpec => ({ ...sidecar, restartPolicy: 'Always' })),
+    initContainers: props.sidecars?.map((sidecar) => ({ ...sidecar, restartPolicy: 'Always' })),
     containers: props.containers,
     volumes: props.volumes,
   };

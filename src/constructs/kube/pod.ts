@@ -42,11 +42,6 @@ export interface ContainerSpec extends PlainManifest<k8s.Container> {
   readonly restartPolicy?: 'Always';
 }
 
-/** A native sidecar: an init container that keeps running, and stops after the main containers. */
-export interface SidecarSpec extends ContainerSpec {
-  readonly restartPolicy: 'Always';
-}
-
 /** A pod spec, with all fields of Kubernetes 1.27. */
 export interface PodSpec extends PlainManifest<k8s.PodSpec> {
   /** The init containers and native sidecars. */

@@ -1,12 +1,9 @@
 import { basename } from 'node:path';
-import bridge from 'program:programs/bridge/main.ts';
-import mover from 'program:programs/mover/main.ts';
-import { Construct } from 'constructs';
+import type { Construct } from 'constructs';
 import { clientLabels, type Labels, selector } from '../../contract/labels.js';
-import { Names, topologyOfService } from '../../contract/names.js';
-import { BRIDGE_PROGRAM, MOVER_PROGRAM } from '../../contract/paths.js';
-import { AGENT_PORT, BRIDGE_PORT, BRIDGE_STATUS_PORT, FEED_PORT, MOVER_PORT } from '../../contract/ports.js';
-import { addClientService, type ServiceOptions } from '../access/services.js';
+import { topologyOfService } from '../../contract/names.js';
+import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
+import type { ServiceOptions } from '../access/services.js';
 import {
   type ContainerResources,
   container,
@@ -22,8 +19,7 @@ import { secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { tlsVolume } from '../kube/tls-volume.js';
-import type { Listener } from '../network/topology-network-policy.js';
-import { type CertificateReference, ExternalRedis, type PasswordReference } from './external-redis.js';
+import type { CertificateReference, ExternalRedis, PasswordReference } from './external-redis.js';
 import {
   EXTERNAL_AUTH_DIR,
   EXTERNAL_TLS_DIR,
@@ -35,76 +31,6 @@ import {
   topologyVolumes,
   type Variables,
 } from './topology-side.js';
-
-/** The ports of the mover, the pod that copies data during a migration. */
-export const MOVER_LISTENERS: readonly Listener[] = [{ port: MOVER_PORT, audience: ['metrics'] }];
-
-export interface MoverDeploymentProps extends FeederProps {
-  /** Whether the topology migrates from the external Redis or to it. */
-  readonly direction: 'from' | 'to';
-}
-
-/**
- * The pod that copies data during a migration. It replicates from whichever side currently accepts writes (source or
- * target), and keeps the other side in sync. It has no state of its own, so it can be deleted at any time.
- */
-export class MoverDeployment extends Construct {
-  constructor(scope: Construct, id: string, props: MoverDeploymentProps) {
-    super(scope, id);
-    addFeederDeployment(this, props, {
-      component: 'mover',
-      name: new Names(props.topology).mover,
-      program: { path: MOVER_PROGRAM, text: mover },
-      statusPort: MOVER_PORT,
-      variables: { DIRECTION: props.direction },
-    });
-  }
-}
-
-/** The ports of the bridge, the pod that connects the two sites of an active-standby pair. */
-export const BRIDGE_LISTENERS: readonly Listener[] = [
-  { port: BRIDGE_STATUS_PORT, audience: ['metrics'] },
-  { port: BRIDGE_PORT, audience: ['other-site'] },
-];
-
-export interface BridgeDeploymentProps extends Omit<FeederProps, 'external'> {
-  readonly otherSite: OtherSite;
-}
-
-/**
- * The pod and the Service that connect the two sites of an active-standby pair. On the active site, the pod reads the
- * replication stream from a replica, and forwards it to the standby. On the standby, the pod acts as the master of
- * the head. The pod has no state of its own, so it can be deleted at any time.
- */
-export class BridgeDeployment extends Construct {
-  constructor(scope: Construct, id: string, props: BridgeDeploymentProps) {
-    super(scope, id);
-    const { server, password = props.secrets.servers, tls, service = {} } = props.otherSite;
-    const name = new Names(props.topology).bridge;
-    const external = ExternalRedis.server(server, {
-      password: password && { secret: password.name, key: password.key },
-      tls: tls && { secret: tls.name, keys: tls.keys },
-    });
-    addFeederDeployment(
-      this,
-      { ...props, external },
-      {
-        component: 'bridge',
-        name,
-        program: { path: BRIDGE_PROGRAM, text: bridge },
-        statusPort: BRIDGE_STATUS_PORT,
-        ports: [{ name: 'site', containerPort: BRIDGE_PORT }],
-        variables: {
-          BRIDGE_PORT,
-          ...(tls && { EXTERNAL_TLS_NAME: tls.serverName ?? name }),
-          ...(props.tls?.clients === 'required' && { REQUIRE_CLIENT_CERTIFICATE: 'yes' }),
-        },
-      },
-    );
-    const port = { name: 'site', port: BRIDGE_PORT, targetPort: 'site' };
-    addClientService(new Construct(this, 'Service'), { ...props, name, service }, port, 'bridge');
-  }
-}
 
 /** The certificates for connecting to the other site. */
 export interface OtherSiteTls extends CertificateReference {
@@ -158,7 +84,7 @@ interface FeederKind {
 }
 
 /** Adds the Deployment of a mover or bridge pod, and any ConfigMaps that hold the pod's program. */
-function addFeederDeployment(scope: Construct, props: FeederProps, kind: FeederKind): void {
+export function addFeederDeployment(scope: Construct, props: FeederProps, kind: FeederKind): void {
   const { component, name, program } = kind;
   const files = { file: basename(program.path), text: program.text };
   const config = addProgram(scope, 'Program', props, metadata(props, name, component), files);
@@ -216,15 +142,8 @@ function containerOf(props: FeederProps, kind: FeederKind, volumes: readonly Vol
   });
 }
 
-function externalVariables({
-  server,
-  sentinels,
-  masterName,
-  user,
-  password,
-  sentinelPassword,
-  tls,
-}: ExternalRedis): Variables {
+function externalVariables(external: ExternalRedis): Variables {
+  const { server, sentinels, masterName, user, password, sentinelPassword, tls } = external;
   return {
     ...(server === undefined ? { SENTINELS: sentinels.join(','), MASTER_NAME: masterName } : { SERVER: server }),
     ...(user !== undefined && { USER: user }),

@@ -87,14 +87,7 @@ export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
 
 /** Returns a schema that accepts one of the keys of `values`, and converts it to the corresponding value. */
 export function named<T>(values: Readonly<Record<string, T>>): ValueKind<T> {
-  const names = choice(...Object.keys(values));
-  return {
-    ...names,
-    read(input, at) {
-      const name = names.read(input, at);
-      return name === undefined ? undefined : values[name];
-    },
-  };
+  return mapped(choice(...Object.keys(values)), (name) => values[name] as T);
 }
 
 export function text(example: string): ValueKind<string> {

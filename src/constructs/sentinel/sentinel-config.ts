@@ -1,4 +1,4 @@
-import type { FailoverSettings } from '../agent/failover-options.js';
+import type { FailoverSettings } from '../agent/environment.js';
 import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 
 export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' | 'failoverTimeout' | 'parallelSyncs'> {

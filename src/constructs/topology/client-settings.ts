@@ -4,7 +4,7 @@ import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
 import type { SecretKey } from '../kube/pod-set.js';
-import { serverPortsOf } from '../server/ports.js';
+import { serverPortsOf } from '../server/profile.js';
 import { type Tls, tlsSecretOf } from '../tls/tls.js';
 import type { AuthSettings } from './props/auth.js';
 import type { MemberSettings } from './props/members.js';

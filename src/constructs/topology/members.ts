@@ -3,7 +3,7 @@ import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
 import { milliseconds } from '../schema/quantities.js';
-import { sentinelPortOf } from '../server/ports.js';
+import { sentinelPortOf } from '../server/profile.js';
 import type { AclProps } from './acl.js';
 import type { TopologySettings } from './settings.js';
 
@@ -77,10 +77,10 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
 
 /** Returns the settings for the ACL users, or undefined if the default user is the only user. */
 export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
-  const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
+  const { auth, engine, verification } = settings;
   const { users, defaultUser = 'closed' } = auth;
   // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
-  const hasMoverUser = (migrateFrom ?? migrateTo ?? restore ?? backup ?? settings.standbyOf) !== undefined;
+  const hasMoverUser = hasFeeders(settings);
   const isBackedUp = hasBackupUser(settings);
   if (!users && !isBackedUp) return undefined;
   const { holdsReplies } = settings.profile.values;
@@ -98,4 +98,8 @@ export function hasBackupUser({ backup, auth }: TopologySettings): boolean {
 /** Whether the Sentinels' pods run the gateway, the sidecar for external clients and the `durable` profile. */
 export function hasGateway({ profile, access }: TopologySettings): boolean {
   return profile.values.holdsReplies || access.external !== undefined;
+}
+
+export function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf }: TopologySettings): boolean {
+  return (migrateFrom ?? migrateTo ?? backup ?? restore ?? standbyOf) !== undefined;
 }

@@ -29,6 +29,7 @@ import {
 import { TopologyValidationError } from '../schema/violation.js';
 import type { VerificationOptions } from '../verification/verification-options.js';
 import { clientFacts } from './client-settings.js';
+import { typeViolations } from './keys.js';
 import { contextOf, type Mounts, type TopologyContext } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
@@ -43,7 +44,6 @@ import {
   addSentinels,
   addServers,
 } from './parts/workloads.js';
-import { typeViolations } from './prop-types.js';
 import type { RedisSentinelProps } from './props.js';
 import { Topology, type TopologySettings } from './settings.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';

@@ -1,10 +1,10 @@
-import type { FailoverSettings } from '../agent/failover-options.js';
+import type { FailoverSettings } from '../agent/environment.js';
 import type { Violation } from '../schema/violation.js';
 import { type AccessSettings, accessRules, resolveAccess } from './props/access.js';
 import { type AuthSettings, authRules, resolveAuth } from './props/auth.js';
 import { type BackupSettings, backupRules, resolveBackup } from './props/backup.js';
 import { type EngineSettings, engineRules, resolveEngine } from './props/engine.js';
-import { type ExternalSettings, externalRules, resolveExternal } from './props/external.js';
+import { type ExternalSettings, externalRules } from './props/external.js';
 import { failoverRules, nodeLossRules, resolveFailover } from './props/failover.js';
 import { type MemberSettings, memberRules, resolveMembers } from './props/members.js';
 import { type MetricsSettings, metricsRules, resolveMetrics } from './props/metrics.js';
@@ -100,7 +100,8 @@ function applyDefaults(props: NamedProps): TopologySettings {
     ...resolveNetwork(props),
     ...resolveMetrics(props),
     ...resolveAccess(props),
-    ...resolveExternal(props),
+    migrateFrom: props.migrateFrom,
+    migrateTo: props.migrateTo,
     ...resolveStandby(props),
     ...resolveBackup(props, { name: props.name, memory: resources.memory }),
     ...resolvePods(props),

@@ -1,5 +1,5 @@
 import program from 'program:programs/verify/main.ts';
-import { Duration, Size } from 'cdk8s';
+import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import type { Labels } from '../../contract/labels.js';
@@ -15,7 +15,6 @@ import type { ProxyRole } from '../access/haproxy.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
-import { NODE_IMAGE } from '../kube/images.js';
 import { KubeJob } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
@@ -24,15 +23,9 @@ import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate } from '../kube/pod-template
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { TLS_FILES, type TlsSecret } from '../kube/tls-volume.js';
 import { clientTlsVolume, mountsOf } from '../mover/topology-side.js';
-import { type Drill, type VerificationOptions, verificationViolations } from './verification-options.js';
+import type { Drill, VerificationOptions } from './verification-options.js';
 
 const PROGRAM_FILE = 'verify.cjs';
-
-/** The default resources. The program uses about 60 MiB. */
-const RESOURCES: ContainerResources = {
-  requests: { cpu: '50m', memory: Size.mebibytes(128) },
-  limits: { memory: Size.mebibytes(128) },
-};
 
 /**
  * The extra time in the Job's deadline for scheduling, pulling the image and starting Node.js. The deadline counts from
@@ -84,8 +77,8 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
   readonly proxyRoles?: readonly ProxyRole[];
   /** The labels that let the pod pass the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
-  /** The resources of the container. @default - cpu 50m, memory 128 MiB */
-  readonly resources?: ContainerResources;
+  readonly image: string;
+  readonly resources: ContainerResources;
   /** The name of the pod's ServiceAccount. @default - the namespace's default ServiceAccount */
   readonly serviceAccount?: string;
 }
@@ -109,14 +102,6 @@ export class VerificationJob extends Construct {
 
   constructor(scope: Construct, id: string, props: VerificationJobProps) {
     super(scope, id);
-    if (props.sentinelAddresses.length !== props.sentinels) {
-      throw new Error(
-        `'sentinelAddresses' must name each of the ${props.sentinels} Sentinels, ` +
-          `got ${props.sentinelAddresses.length}. List one address per Sentinel. The Job queries each Sentinel directly.`,
-      );
-    }
-    const [violation] = verificationViolations(props);
-    if (violation !== undefined) throw new Error(violation.message);
     this.readyTimeout = props.readyTimeout ?? Duration.seconds(DEFAULT_READY_TIMEOUT_SECONDS);
 
     const meta = metadata(props, `${props.topology}-verify`, 'verification');
@@ -188,10 +173,10 @@ export class VerificationJob extends Construct {
     };
     return container({
       name: 'verify',
-      image: props.image ?? NODE_IMAGE,
+      image: props.image,
       command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
       env: [...(props.tls ? [NAMESPACE_VARIABLE] : []), ...variables(environment)],
-      resources: props.resources ?? RESOURCES,
+      resources: props.resources,
       volumeMounts: mountsOf(volumes),
     });
   }

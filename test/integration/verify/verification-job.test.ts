@@ -1,11 +1,16 @@
 import { Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
+import { resolveResources } from '../../../src/constructs/topology/props/resources.js';
+import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { VerificationJob, type VerificationJobProps } from '../../../src/constructs/verification/verification-job.js';
-import { Drill } from '../../../src/constructs/verification/verification-options.js';
+import { Drill, type VerificationOptions } from '../../../src/constructs/verification/verification-options.js';
 import { readSettings } from '../../../src/programs/verify/job-settings.js';
 
 const PROPS: VerificationJobProps = {
   topology: 'cache',
+  image: NODE_IMAGE,
+  resources: resolveResources({}).resources.jobs,
   sentinelAddresses: ['cache-0:26379', 'cache-1:26379', 'cache-2:26379'],
   masterName: 'mymaster',
   servers: 3,
@@ -30,6 +35,8 @@ function synth(props: Partial<VerificationJobProps> = {}) {
   const [container] = job.spec.template.spec.containers;
   return { construct, job, pod: job.spec.template, container, configMap: find('ConfigMap') };
 }
+
+const validate = (verification: VerificationOptions) => new RedisSentinel(Testing.chart(), 'cache', { verification });
 
 const NAME = /^cache-verify-[0-9a-f]{8}$/;
 
@@ -160,8 +167,7 @@ describe('the verification Job', () => {
   });
 
   test('rejects invalid props', () => {
-    expect(() => synth({ sentinels: 5 })).toThrow("'sentinelAddresses' must name each of the 5 Sentinels");
-    expect(() => synth({ readyTimeout: Duration.millis(0) })).toThrow(
+    expect(() => validate({ readyTimeout: Duration.millis(0) })).toThrow(
       "'readyTimeout' must be whole seconds, at least 1",
     );
   });
@@ -173,11 +179,11 @@ describe('the verification Job', () => {
     [{ drill: Drill.switchover({ writers: 0 }) }, "'writers' must be a whole number from 1 to 8, got 0. Remove it"],
     [{ drill: Drill.observe({ writers: 2.5 }) }, 'got 2.5'],
   ])('rejects an invalid drill (%#)', (props, message) => {
-    expect(() => synth(props)).toThrow(new RegExp(message));
+    expect(() => validate(props)).toThrow(new RegExp(message));
   });
 
   test('accepts the boundary values of a drill', () => {
-    expect(() => synth({ drill: Drill.switchover({ limit: Duration.seconds(10), writers: 1 }) })).not.toThrow();
-    expect(() => synth({ drill: Drill.observe({ limit: Duration.minutes(10), writers: 8 }) })).not.toThrow();
+    expect(() => validate({ drill: Drill.switchover({ limit: Duration.seconds(10), writers: 1 }) })).not.toThrow();
+    expect(() => validate({ drill: Drill.observe({ limit: Duration.minutes(10), writers: 8 }) })).not.toThrow();
   });
 });

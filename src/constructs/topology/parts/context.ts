@@ -6,7 +6,7 @@ import type { ProxyRole } from '../../access/haproxy.js';
 import type { PartProps } from '../../kube/objects.js';
 import type { Secrets } from '../../kube/pod-set.js';
 import type { TlsSecret } from '../../kube/tls-volume.js';
-import { sentinelPortOf } from '../../server/ports.js';
+import { sentinelPortOf } from '../../server/profile.js';
 import { clientFacts } from '../client-settings.js';
 import { serverPods } from '../members.js';
 import type { TopologySettings } from '../settings.js';

@@ -1,20 +1,24 @@
+import type { Component } from '../../../contract/labels.js';
+import {
+  AGENT_PORT,
+  ARCHIVE_PORT,
+  BRIDGE_STATUS_PORT,
+  EXPORTER_PORT,
+  GATEWAY_PORT,
+  MOVER_PORT,
+  PROXY_STATUS_PORT,
+} from '../../../contract/ports.js';
+import { EXPORTER } from '../../kube/container.js';
 import { metadata } from '../../kube/objects.js';
 import { Schedule } from '../../kube/schedule.js';
 import { addDashboard, dashboard, GRAFANA_LABEL } from '../../metrics/dashboard/dashboard.js';
+import { exporterTarget } from '../../metrics/exporter-container.js';
 import type { MonitoredTopology } from '../../metrics/monitored-topology.js';
-import {
-  ARCHIVE_TARGET,
-  BRIDGE_TARGET,
-  MOVER_TARGET,
-  Monitors,
-  memberTargets,
-  PROXY_TARGET,
-  type ScrapeTarget,
-} from '../../metrics/monitors.js';
+import { Monitors, type ScrapeEndpoint, type ScrapeTarget } from '../../metrics/monitors.js';
 import { addAlertRules } from '../../metrics/rules/alerts.js';
 import { bytes, seconds } from '../../schema/quantities.js';
 import { memoryBudget } from '../../server/memory-budget.js';
-import { sentinelPortOf } from '../../server/ports.js';
+import { sentinelPortOf } from '../../server/profile.js';
 import { hasGateway } from '../members.js';
 import type { TopologySettings } from '../settings.js';
 import type { TopologyContext } from './context.js';
@@ -32,20 +36,37 @@ export function addMonitoring(context: TopologyContext): void {
 }
 
 function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[] {
-  const { hasSeparateSentinels, metrics, tls, migrateFrom, migrateTo, standbyOf } = settings;
+  const { migrateFrom, migrateTo, standbyOf, backup } = settings;
+  const target = (component: Component, only: ScrapeEndpoint) => ({ component, endpoints: [only] });
   return [
-    ...memberTargets({
-      hasSeparateSentinels,
-      exporter: metrics.exporter,
-      tls: tls?.isInUse === true,
-      sentinelPort: sentinelPortOf(settings),
-      hasGateway: hasGateway(settings),
-    }),
-    ...(proxyRoles.length > 0 ? [PROXY_TARGET] : []),
-    ...(migrateFrom || migrateTo ? [MOVER_TARGET] : []),
-    ...(standbyOf ? [BRIDGE_TARGET] : []),
-    ...(settings.backup?.continuous ? [ARCHIVE_TARGET] : []),
+    ...memberTargets(settings),
+    ...(proxyRoles.length > 0 ? [target('proxy', endpoint('haproxy', PROXY_STATUS_PORT, 'status'))] : []),
+    ...(migrateFrom || migrateTo ? [target('mover', endpoint('mover', MOVER_PORT))] : []),
+    ...(standbyOf ? [target('bridge', endpoint('bridge', BRIDGE_STATUS_PORT))] : []),
+    ...(backup?.continuous ? [target('archive', endpoint('archive', ARCHIVE_PORT))] : []),
   ];
+}
+
+function memberTargets(settings: TopologySettings): ScrapeTarget[] {
+  const { exporter } = settings.metrics;
+  const agent = endpoint('agent', AGENT_PORT);
+  const server = exporter ? [endpoint('redis', EXPORTER_PORT, EXPORTER)] : [];
+  const sentinel = exporter?.sentinels ? [endpoint('sentinel', EXPORTER_PORT, EXPORTER)] : [];
+  const gateway = hasGateway(settings) ? [endpoint('gateway', GATEWAY_PORT)] : [];
+  if (settings.hasSeparateSentinels) {
+    return [
+      { component: 'server', endpoints: [agent, ...server] },
+      { component: 'sentinel', endpoints: [agent, ...gateway, ...sentinel] },
+    ];
+  }
+  // The server's exporter also serves the metrics of the Sentinel in its pod.
+  const params = { target: [exporterTarget(sentinelPortOf(settings), settings.tls?.isInUse === true)] };
+  const colocated = sentinel.map((own) => ({ ...own, path: '/scrape', params }));
+  return [{ component: 'server', endpoints: [agent, ...server, ...gateway, ...colocated] }];
+}
+
+function endpoint(of: string, number: number, port = of): ScrapeEndpoint {
+  return { of, port, number, path: '/metrics' };
 }
 
 /** The scrape interval in seconds that the alerts assume if none is set. It is Prometheus' default. */

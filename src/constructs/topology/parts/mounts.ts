@@ -1,11 +1,11 @@
 import { isIP } from 'node:net';
 import { Names } from '../../../contract/names.js';
 import { BACKUP_USER } from '../../../redis/internal-users.js';
-import { listedUsers, Password } from '../../auth/password.js';
-import { addBackupPassword } from '../../backup/backups.js';
+import { GeneratedSecret, listedUsers, Password } from '../../auth/password.js';
 import { GATEWAY_PROGRAM } from '../../gateway/gateway-container.js';
 import { contentHash } from '../../kube/hash.js';
 import { addConfigMap, metadata } from '../../kube/objects.js';
+import type { SecretKey } from '../../kube/pod-set.js';
 import { addProgram, scriptsFor } from '../../kube/program.js';
 import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../../kube/release-files.js';
 import { bytes } from '../../schema/quantities.js';
@@ -30,7 +30,7 @@ export function addMounts(context: TopologyContext): Mounts {
     resources: resources.jobs,
   });
   const users = Object.fromEntries(listed.map(({ name, secret }) => [name, secret]));
-  if (hasBackupUser(settings)) users[BACKUP_USER] = addBackupPassword(scope, part, settings);
+  if (hasBackupUser(settings)) users[BACKUP_USER] = addBackupPassword(context);
   if (tls) addCertificate(scope, { ...part, tls, dnsNames: tlsNames(settings), ipAddresses: tlsAddresses(settings) });
   return {
     configMapNames,
@@ -107,4 +107,24 @@ function tlsAddresses({ metrics, access: { external } }: TopologySettings): stri
     ...(external && isIP(external.host) !== 0 ? [external.host] : []),
   ];
   return addresses.length > 0 ? addresses : undefined;
+}
+
+/**
+ * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
+ * `backup.passwordSecret` is set. The password is independent of the topology's password, so that the pods that take
+ * backups hold no password that allows writes.
+ */
+function addBackupPassword({ scope, settings, names, part }: TopologyContext): SecretKey {
+  const existing = settings.backup?.passwordSecret;
+  const secret = { name: existing ?? names.backupSecret, key: 'password' };
+  if (existing === undefined) {
+    new GeneratedSecret(scope, 'BackupPassword', {
+      ...part,
+      secretName: secret.name,
+      secretKey: secret.key,
+      image: settings.images.node,
+      resources: settings.resources.jobs,
+    });
+  }
+  return secret;
 }

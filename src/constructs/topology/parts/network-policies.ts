@@ -1,25 +1,19 @@
 import type { Construct } from 'constructs';
-import type { Component } from '../../../contract/labels.js';
 import { proxyEgress, proxyListeners } from '../../access/proxies.js';
 import { EXTERNAL_LISTENERS } from '../../access/services.js';
 import { AGENT_LISTENERS } from '../../agent/containers.js';
 import { EXPORTER_LISTENERS } from '../../metrics/exporter-container.js';
-import { type EgressTarget, type Listener, TopologyNetworkPolicy } from '../../network/topology-network-policy.js';
-import { engineListeners } from '../../server/ports.js';
-import { hasBackupUser } from '../members.js';
+import {
+  type Listener,
+  TopologyNetworkPolicy,
+  type TopologyNetworkPolicyProps,
+} from '../../network/topology-network-policy.js';
+import { engineListeners } from '../../server/profile.js';
+import { hasBackupUser, hasFeeders } from '../members.js';
 import type { TopologySettings } from '../settings.js';
 import type { TopologyContext } from './context.js';
 
-interface PolicyOptions {
-  readonly name: string;
-  readonly components: readonly Component[];
-  /**
-   * The ports that the pods listen on, and the pods that may connect to each.
-   * @default - the pods accept no connections
-   */
-  readonly listens?: readonly Listener[];
-  readonly reaches: readonly EgressTarget[];
-}
+type PolicyOptions = Pick<TopologyNetworkPolicyProps, 'name' | 'components' | 'listens' | 'reaches'>;
 
 /** Adds a NetworkPolicy for the pods of `options.components`, unless the topology has `network: none`. */
 export function addPolicy(context: TopologyContext, id: string, options: PolicyOptions): Construct | undefined {
@@ -82,8 +76,4 @@ export function clientPorts({ settings, proxyRoles }: TopologyContext): (number 
 
 function memberListeners(settings: TopologySettings): Listener[] {
   return [...engineListeners(settings), ...AGENT_LISTENERS];
-}
-
-function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf }: TopologySettings): boolean {
-  return (migrateFrom ?? migrateTo ?? backup ?? restore ?? standbyOf) !== undefined;
 }

@@ -2,15 +2,15 @@ import type { Construct } from 'constructs';
 import type { ProxyRole } from '../../access/haproxy.js';
 import { Proxies } from '../../access/proxies.js';
 import {
+  addClientService,
   ExternalServices,
   PodServices,
-  ProxyService,
-  SentinelService,
+  SERVICE_PORTS,
   serverServicePorts,
 } from '../../access/services.js';
 import { addServiceAccount, metadata } from '../../kube/objects.js';
 import { SentinelSet, ServerSet } from '../../server/member-sets.js';
-import { serverPortsOf } from '../../server/ports.js';
+import { serverPortsOf } from '../../server/profile.js';
 import { agentFacts, mayReceive, sentinelPods, serverPods } from '../members.js';
 import type { Mounts, TopologyContext } from './context.js';
 
@@ -104,12 +104,13 @@ export function addMemberServices({ scope, settings, names, part }: TopologyCont
       ports: ['sentinel', 'agent'],
     });
   }
-  const sentinelService = new SentinelService(scope, 'SentinelService', {
+  const sentinelService = addClientService(scope, 'SentinelService', {
     ...part,
     name: names.sentinels,
-    component: hasSeparateSentinels ? 'sentinel' : 'server',
+    component: 'sentinel',
+    pods: hasSeparateSentinels ? 'sentinel' : 'server',
     service: access.sentinel,
-    profile,
+    port: profile.values.fence ? SERVICE_PORTS.front : SERVICE_PORTS.sentinel,
   });
   if (access.external) {
     new ExternalServices(scope, 'ExternalServices', {
@@ -129,5 +130,6 @@ export function addProxyService(
 ): Construct | undefined {
   const service = settings.access[role];
   const id = role === 'master' ? 'MasterService' : 'ReadService';
-  return service && new ProxyService(scope, id, { ...part, name: names[role], role, service });
+  const port = { ...SERVICE_PORTS.redis, targetPort: role };
+  return service && addClientService(scope, id, { ...part, name: names[role], service, port, component: 'proxy' });
 }

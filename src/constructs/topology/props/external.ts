@@ -102,10 +102,6 @@ export const externalKeys: EntriesOf<ExternalProps> = {
   migrateTo: EXTERNAL,
 };
 
-export function resolveExternal({ migrateFrom, migrateTo }: ExternalProps): ExternalSettings {
-  return { migrateFrom, migrateTo };
-}
-
 export const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?)(:\d{1,5})?$/;
 
 export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Generator<Violation> {

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import type { FailoverOptions, FailoverSettings, PollPeriods } from '../../agent/failover-options.js';
+import type { FailoverOptions, FailoverSettings, PollPeriods } from '../../agent/environment.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, milliseconds } from '../../schema/quantities.js';
 import { count, flag } from '../../schema/value-kind.js';

@@ -1,7 +1,7 @@
 import { supportedSince, supports } from '../../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { bytes, size, sizeText } from '../../schema/quantities.js';
-import { choice, count, describeValue, isMapping, listOf, type ValueKind } from '../../schema/value-kind.js';
+import { choice, count, describeValue, isMapping, listOf, mapped, type ValueKind } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import {
   MODULES,
@@ -91,18 +91,14 @@ export const redisKeys: EntriesOf<RedisProps> = {
 };
 
 function maxmemorySchema(): ValueKind<Maxmemory> {
-  const amount = size('700Mi');
+  const amount = mapped(size('700Mi'), Maxmemory.of);
   return {
     example: '70%',
     schema: () => ({ type: 'string', pattern: '^(\\d{1,2}%|\\d{1,9}(\\.\\d{1,3})?([kMGT]|[KMGT]i))$' }),
     read(input, at) {
       const [, percent] = /^(\d{1,3})%$/.exec(typeof input === 'string' ? input : '') ?? [];
       if (percent !== undefined) return Maxmemory.percent(Number(percent));
-      const attempt = at.valid(() =>
-        typeof input === 'string' && /^\d.*[a-zA-Z]$/.test(input) ? amount.read(input, at) : undefined,
-      );
-      if (attempt) return Maxmemory.of(attempt);
-      if (typeof input === 'string' && /^\d.*[a-zA-Z]$/.test(input)) return undefined;
+      if (typeof input === 'string' && /^\d.*[a-zA-Z]$/.test(input)) return amount.read(input, at);
       if (input === 0 || input === 'none') {
         return at.error(
           'must set a limit. Use a percentage or a size, such as 70% or 700Mi. Without a limit, a full server would be OOM-killed.',

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import type { FailoverSettings } from '../../agent/failover-options.js';
+import type { FailoverSettings } from '../../agent/environment.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, milliseconds, seconds } from '../../schema/quantities.js';
 import { count } from '../../schema/value-kind.js';
