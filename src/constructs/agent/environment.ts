@@ -22,7 +22,7 @@ import {
 } from '../../contract/ports.js';
 import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
-import type { Tls } from '../tls/tls.js';
+import type { TlsClients, TlsTransition } from '../tls/tls.js';
 
 /** The settings that the agents receive as environment variables. They are the same for all agents of a topology. */
 export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' | 'pollPeriods'> {
@@ -59,7 +59,10 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly tls?: TlsFacts;
 }
 
-type TlsFacts = Pick<Tls, 'clients' | 'transition'>;
+interface TlsFacts {
+  readonly clients: TlsClients;
+  readonly transition?: TlsTransition;
+}
 
 /** The passwords and users that a topology has. */
 export interface AuthFacts {

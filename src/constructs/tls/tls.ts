@@ -169,7 +169,8 @@ export function addCertificate(scope: Construct, props: CertificateProps): void 
   });
 }
 
-export function tlsSecretOf(topology: string, { source, keys }: Tls): TlsSecret {
+export function tlsSecretOf(topology: string, tls: Tls): TlsSecret {
+  const { source, keys } = tls;
   const name = source.kind === 'secret' && source.name !== undefined ? source.name : new Names(topology).tls;
   return { name, keys };
 }
