@@ -1,5 +1,6 @@
 // @module-tag long
 import { existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
@@ -8,6 +9,7 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
+import { installed } from '../restore/support.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
@@ -108,6 +110,28 @@ it('needs no full sync if the data is persisted as snapshots', LONG, async () =>
   await rehearsal.healthy();
   await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'missed')) === 'yes', 'it lags');
   expect(await fullSyncs(rehearsal, master)).toBe(before);
+});
+
+const withFieldTtls = installed('redis', '7.4.0');
+
+it.skipIf(!withFieldTtls)('keeps a hash field whose TTL was removed while the replica was down', LONG, async () => {
+  const searchPath = `${dirname(withFieldTtls?.path ?? '')}:${process.env.PATH}`;
+  const { rehearsal, master } = await healthyRehearsal(STRICT, { searchPath });
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  const { view } = rehearsal;
+  await untilOnDisk(rehearsal);
+  await view.redis(master, 'HSET', 'hash', 'other', 'value', 'field', 'value');
+  await view.redis(master, 'HEXPIRE', 'hash', '3600', 'FIELDS', '1', 'other');
+  await rehearsal.deletePod(replica);
+  const script = `redis.call('HPEXPIRE', KEYS[1], 100, 'FIELDS', 1, 'field')
+    redis.call('HPERSIST', KEYS[1], 'FIELDS', 1, 'field')
+    redis.call('SET', 'done', 'yes')`;
+  await view.redis(master, 'EVAL', script, '1', 'hash');
+  await sleep(100);
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  await rehearsal.until(async () => (await view.redis(replica, 'GET', 'done')) === 'yes', 'it lags');
+  expect(await view.redis(replica, 'HGET', 'hash', 'field')).toBe('value');
 });
 
 it('does not use a snapshot a second time', LONG, async () => {

@@ -11,6 +11,12 @@ import type { Lifecycle } from './lifecycle.js';
 
 const COMMAND_TIMEOUT_MS = 1000;
 const MIB = 2 ** 20;
+/**
+ * Matches the INFO of a server that has or had hash fields with a TTL. A restarted server may resume only if it gets the
+ * same data by applying the missed writes late. Redis 8.8 does not for such fields: it ignores a replicated HPERSIST, and
+ * restarts HINCRBY at 0, once the field's old TTL has passed.
+ */
+const USES_FIELD_TTLS = /subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m;
 const UNFINISHED =
   'the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod';
 
@@ -55,8 +61,10 @@ export class RestartSnapshot {
 
   /** Returns the reason if the server will not save a snapshot. */
   private async configure(token: string): Promise<string | undefined> {
-    const reply = await this.send(['INFO', 'memory', 'replication']);
+    const reply = await this.send(['INFO', 'memory', 'replication', 'keyspace', 'commandstats']);
     if (reply.kind !== 'reply') return `INFO failed: ${describe(reply)}`;
+    if (this.context.settings.engine === 'redis' && USES_FIELD_TTLS.test(String(reply.reply)))
+      return 'hash fields have TTLs, and Redis can lose late changes to such fields';
     const info = parseInfo(String(reply.reply));
     const folder = join(this.context.settings.dataDir, 'redis');
     // The AOF is newer than this file, which the snapshot would replace anyway.
