@@ -5,7 +5,7 @@ import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
 import type { convertCommand } from '../commands/local.js';
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
-import { type OptionsOf, PACKAGE_DIR } from '../shared/command.js';
+import { type OptionsOf, packageDir } from '../shared/command.js';
 import { asInvoked } from '../shared/kubectl.js';
 import { escapeControls, print, printError, printJson, wrapped } from '../shared/terminal.js';
 import { type Conversion, convert } from './convert.js';
@@ -26,7 +26,7 @@ export function run(
   // Reject an invalid topology name before converting.
   if (output !== undefined) parseTopology(output, 'profile: default\n');
   const conversion = converted(file, name, from);
-  const text = `${schemaLine(schemaPath(output ?? STDIN, PACKAGE_DIR))}\n${conversion.text}`;
+  const text = `${schemaLine(schemaPath(output ?? STDIN, packageDir()))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.
   parseTopology(output ?? `${DEFAULT_NAME}.yaml`, text);
   if (output !== undefined) writeNew(output, text, force);

@@ -6,7 +6,7 @@ import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
 import type { initCommand } from '../commands/local.js';
 import { CHARTS, nearestBaseFiles } from '../shared/charts.js';
-import { type OptionsOf, PACKAGE_DIR } from '../shared/command.js';
+import { type OptionsOf, packageDir } from '../shared/command.js';
 import { asInvoked } from '../shared/kubectl.js';
 import { printResult, wrapped } from '../shared/terminal.js';
 
@@ -37,7 +37,7 @@ const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string;
  */
 export function run(nameOrPath: string | undefined, { force, json }: OptionsOf<typeof initCommand>): void {
   const file = nameOrPath === STDIN ? STDIN : newFileOf(nameOrPath ?? 'topology');
-  const text = topologyText(file, PACKAGE_DIR);
+  const text = topologyText(file, packageDir());
   if (file === STDIN) {
     printResult(json, { text }, text.trimEnd());
     return;

@@ -40,5 +40,7 @@ export const EXIT_MEANINGS: readonly (readonly [number, string])[] = [
   [EXIT.interrupted, 'interrupted by Ctrl-C'],
 ];
 
-/** The root directory of this package. The bundled CLI runs from its build/ directory. */
-export const PACKAGE_DIR = join(__dirname, '..');
+/** Returns the root directory of this package. Works only in the bundled CLI, which runs from build/. */
+export function packageDir(): string {
+  return join(__dirname, '..');
+}

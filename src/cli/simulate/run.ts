@@ -15,7 +15,7 @@ import { parseSeeds } from '../../simulator/seeds.js';
 import { parseTopology } from '../../topology-file/load.js';
 import type { simulateCommand } from '../commands/local.js';
 import { isName, pathOf } from '../shared/charts.js';
-import { type OptionsOf, PACKAGE_DIR, UsageError } from '../shared/command.js';
+import { type OptionsOf, packageDir, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
 import { clusterOf, resolveTopology, type TopologyInput } from '../shared/target.js';
 import { onTerminal, printResult, progressLine } from '../shared/terminal.js';
@@ -98,7 +98,7 @@ function pageOf(
 
 /** Prints the URL of the simulator's web page and, on a terminal, opens it in a browser. */
 function showPage(hash: string, json?: boolean): void {
-  const url = `${pathToFileURL(join(PACKAGE_DIR, 'build/web/index.html')).href}#${hash}`;
+  const url = `${pathToFileURL(join(packageDir(), 'build/web/index.html')).href}#${hash}`;
   printResult(json, { url }, url);
   const opener = { darwin: 'open', linux: 'xdg-open' }[process.platform as string];
   if (json || !opener || !onTerminal()) return;
