@@ -380,91 +380,115 @@ metadata:
   name: observed-sidecar
 data:
   follow.lua: |
-    -- follow.lua: routes connections to the master, based on the roles that the agents report.
+    -- follow.lua: routes connections by the roles that the agents report. The shared proxies and the sidecar both load it.
     --
-    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
-    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
-    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
+    -- Each agent reports its server's role (`master`, `replica`, `receiving`, `none`, `unsure`) on connect, on every change,
+    -- and every few seconds. The server that most recently became `master` gets the traffic. Connections to the previous
+    -- master are closed immediately, so that clients reconnect instead of waiting for a dead node.
 
     -- The port on which each agent reports its server's role.
-    local PORT = 8380
+    local ROLE_PORT = 8380
+    -- The connect timeout for an agent, in seconds. It is short, so that a replaced pod is found before it can be master.
+    local CONNECT_TIMEOUT_S = 1
     -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
-    local SILENT_S = 11
+    local READ_TIMEOUT_S = 11
     -- The delay before reconnecting to an agent, in milliseconds.
-    local AGAIN_MS = 500
+    local RECONNECT_DELAY_MS = 500
     -- How long a new connection waits if there is no master, in milliseconds.
-    local WAIT_MS = 1000
+    local SERVER_WAIT_MS = 1000
     -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
     -- enough bytes to rule out TLS and HTTP.
     local GREETING = string.rep("\n", 8)
 
-    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
-    -- and `unsure` is whether the agent's last report was `unsure`.
-    local said, heard, unsure = {}, {}, {}
+    -- Two tables by server name. `roles` has the last role other than `unsure`. `reports` has the last report, or nil while
+    -- the agent is unreachable.
+    local roles, reports = {}, {}
     local master
 
-    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
-    local led = { master = {}, read = {} }
-    local function lead(backend, name, wanted)
-      if (led[backend][name] or false) == wanted then return end
-      led[backend][name] = wanted or nil
-      local server = core.backends[backend].servers[name]
-      if wanted then server:set_ready() else server:set_maint() end
+    local function is_replica(name)
+      return roles[name] == "replica" and reports[name] ~= nil
     end
 
-    -- Updates both backends. Reads go to the master if no replica is available.
-    local function settle()
-      local replicas = 0
-      for name in pairs(core.backends.read.servers) do
-        if said[name] == "replica" and heard[name] then replicas = replicas + 1 end
+    local function has_replica()
+      for name in pairs(roles) do
+        if is_replica(name) then return true end
       end
+      return false
+    end
+
+    -- The condition under which each backend enables a server. A configuration may omit any backend except `master`.
+    local CONDITIONS = {
+      -- A master keeps its traffic while its agent is unreachable, for example in a crash loop.
+      master = function(name) return name == master end,
+      read = function(name) return is_replica(name) or name == master and not has_replica() end,
+      -- These two backends serve no clients. An alert and the startup probe count their servers.
+      reported = function(name) return reports[name] == "master" end,
+      -- A standby site that is in sync reports `replica`.
+      receiving = function(name) return reports[name] == "receiving" or reports[name] == "replica" end,
+    }
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local enabled = {}
+    for backend in pairs(CONDITIONS) do enabled[backend] = {} end
+
+    local function update_backends()
       -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
       for _, wanted in ipairs({ true, false }) do
-        for name in pairs(core.backends.master.servers) do
-          local is_read = replicas == 0 and name == master or said[name] == "replica" and heard[name] == true
-          if (name == master) == wanted then lead("master", name, wanted) end
-          if is_read == wanted then lead("read", name, wanted) end
+        for backend, condition in pairs(CONDITIONS) do
+          for name, server in pairs(core.backends[backend] and core.backends[backend].servers or {}) do
+            if condition(name) == wanted and (enabled[backend][name] or false) ~= wanted then
+              enabled[backend][name] = wanted or nil
+              if wanted then server:set_ready() else server:set_maint() end
+            end
+          end
         end
       end
     end
 
-    local function note(name, word)
-      heard[name] = true
-      if word == "unsure" then
+    local function record(name, report)
+      local previous = reports[name]
+      reports[name] = report
+      if report == "unsure" then
         -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
         -- takes.
-        if unsure[name] and said[name] == "replica" then said[name] = "none" end
-        unsure[name] = true
-        return settle()
+        if previous == "unsure" and roles[name] == "replica" then roles[name] = "none" end
+        return
       end
-      unsure[name] = false
-      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
-      if word == "master" and (said[name] ~= "master" or not master) then master = name end
-      if word ~= "master" and name == master then
+      -- A repeated `master` report may come from an isolated old master. It replaces the current master only if that
+      -- server's agent no longer confirms the role.
+      if report == "master" and (roles[name] ~= "master" or reports[master] ~= "master") then master = name end
+      roles[name] = report
+      if report ~= "master" and name == master then
         master = nil
-        for other, role in pairs(said) do
-          if other ~= name and role == "master" and heard[other] then master = other end
+        for other, role in pairs(roles) do
+          if role == "master" and reports[other] then master = other end
         end
       end
-      said[name] = word
-      settle()
     end
 
-    local function listen(name, server)
+    -- Whether the last client has left during a graceful stop. HAProxy exits only after the agents' connections close too.
+    local function is_drained()
+      local info = core.get_info()
+      return info.Stopping == 1 and info.CurrConns == 0
+    end
+
+    local function read_reports(name, server)
       -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
       local host = string.match(server:get_addr() or "", "^(.+):%d+$")
       if not host then return end
       local agent = core.tcp()
-      agent:settimeout(SILENT_S)
-      if agent:connect(host, PORT) and agent:send(GREETING) then
-        repeat
-          local word = agent:receive("*l")
-          if word then
-            note(name, word)
-            -- HAProxy times out a connection on which one side never sends anything.
-            agent:send("\n")
-          end
-        until not word
+      agent:settimeout(CONNECT_TIMEOUT_S)
+      if agent:connect(host, ROLE_PORT) then
+        agent:settimeout(READ_TIMEOUT_S)
+        agent:send(GREETING)
+        while not is_drained() do
+          local report = agent:receive("*l")
+          if not report then break end
+          record(name, report)
+          update_backends()
+          -- HAProxy times out a connection on which one side never sends anything.
+          agent:send("\n")
+        end
       end
       agent:close()
     end
@@ -472,12 +496,11 @@ data:
     core.register_task(function()
       for name, server in pairs(core.backends.master.servers) do
         core.register_task(function()
-          while true do
-            listen(name, server)
-            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
-            heard[name] = false
-            settle()
-            core.msleep(AGAIN_MS)
+          while not is_drained() do
+            read_reports(name, server)
+            reports[name] = nil
+            update_backends()
+            core.msleep(RECONNECT_DELAY_MS)
           end
         end)
       end
@@ -486,7 +509,7 @@ data:
     -- Hold new connections until a server is available, because a refused client backs off for longer each time.
     core.register_action("await", { "tcp-req" }, function(_, backend)
       local waited = 0
-      while not next(led[backend]) and waited < WAIT_MS do
+      while not next(enabled[backend]) and waited < SERVER_WAIT_MS do
         core.msleep(10)
         waited = waited + 10
       end
@@ -501,7 +524,6 @@ data:
 
     defaults
       mode tcp
-      timeout connect 1s
       timeout client 24d
       timeout server 24d
       option clitcpka
@@ -512,7 +534,9 @@ data:
       srvtcpka-idle 60s
       srvtcpka-intvl 10s
       srvtcpka-cnt 3
-      retries 0
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
 
     resolvers cluster
       parse-resolv-conf
@@ -526,37 +550,31 @@ data:
     frontend to-master
       bind "127.0.0.1:${MASTER_PORT}"
       tcp-request inspect-delay 2s
-      tcp-request content lua.await master
+      tcp-request content lua.await master if { nbsrv(master) eq 0 }
       default_backend master
 
     backend master
-      timeout connect 200ms
-      retries 4
-      option redispatch 1
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
-      server observed-0 "observed-0.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-1 "observed-1.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-2 "observed-2.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-3 "observed-3.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-4 "observed-4.${NAMESPACE}.svc.cluster.local.:6379"
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server observed-0 "observed-0.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-1 "observed-1.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-2 "observed-2.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-3 "observed-3.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-4 "observed-4.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
 
     frontend to-read
       bind "127.0.0.1:${READ_PORT}"
       tcp-request inspect-delay 2s
-      tcp-request content lua.await read
+      tcp-request content lua.await read if { nbsrv(read) eq 0 }
       default_backend read
 
     backend read
-      timeout connect 200ms
-      retries 4
-      option redispatch 1
       balance leastconn
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
-      server observed-0 "observed-0.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-1 "observed-1.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-2 "observed-2.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-3 "observed-3.${NAMESPACE}.svc.cluster.local.:6379"
-      server observed-4 "observed-4.${NAMESPACE}.svc.cluster.local.:6379"
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server observed-0 "observed-0.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-1 "observed-1.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-2 "observed-2.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-3 "observed-3.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server observed-4 "observed-4.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
 ---
 apiVersion: v1
 kind: Service
@@ -605,13 +623,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-20fe0a12
-      ConfigMap/observed-agent-854098a1
+      ConfigMap/observed-agent-0deedc7a
+      ConfigMap/observed-agent-690a8575
       ConfigMap/observed-config-0f8eeffa
-      ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-25b648c4
-      ConfigMap/observed-verify-0db0bd0f
-      Job.batch/observed-verify-415d752c
+      ConfigMap/observed-proxy-892dc8e5
+      ConfigMap/observed-verify-d0be6ffb
+      ConfigMap/observed-verify-65e60461
+      Job.batch/observed-verify-3e104703
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -840,6 +858,8 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
+            - --no-lazy
+            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -1026,9 +1046,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-20fe0a12
+                  name: observed-agent-0deedc7a
               - configMap:
-                  name: observed-agent-854098a1
+                  name: observed-agent-690a8575
         - name: auth
           secret:
             defaultMode: 288
@@ -1097,7 +1117,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-proxy-4ea5e458
+  name: observed-proxy-892dc8e5
 data:
   drain.sh: |
     #!/bin/sh
@@ -1110,16 +1130,151 @@ data:
     # HAProxy is the container's first process. SIGUSR1 is its soft stop.
     kill -USR1 1
     sleep "$2"
+  follow.lua: |
+    -- follow.lua: routes connections by the roles that the agents report. The shared proxies and the sidecar both load it.
+    --
+    -- Each agent reports its server's role (`master`, `replica`, `receiving`, `none`, `unsure`) on connect, on every change,
+    -- and every few seconds. The server that most recently became `master` gets the traffic. Connections to the previous
+    -- master are closed immediately, so that clients reconnect instead of waiting for a dead node.
+
+    -- The port on which each agent reports its server's role.
+    local ROLE_PORT = 8380
+    -- The connect timeout for an agent, in seconds. It is short, so that a replaced pod is found before it can be master.
+    local CONNECT_TIMEOUT_S = 1
+    -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
+    local READ_TIMEOUT_S = 11
+    -- The delay before reconnecting to an agent, in milliseconds.
+    local RECONNECT_DELAY_MS = 500
+    -- How long a new connection waits if there is no master, in milliseconds.
+    local SERVER_WAIT_MS = 1000
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
+    local GREETING = string.rep("\n", 8)
+
+    -- Two tables by server name. `roles` has the last role other than `unsure`. `reports` has the last report, or nil while
+    -- the agent is unreachable.
+    local roles, reports = {}, {}
+    local master
+
+    local function is_replica(name)
+      return roles[name] == "replica" and reports[name] ~= nil
+    end
+
+    local function has_replica()
+      for name in pairs(roles) do
+        if is_replica(name) then return true end
+      end
+      return false
+    end
+
+    -- The condition under which each backend enables a server. A configuration may omit any backend except `master`.
+    local CONDITIONS = {
+      -- A master keeps its traffic while its agent is unreachable, for example in a crash loop.
+      master = function(name) return name == master end,
+      read = function(name) return is_replica(name) or name == master and not has_replica() end,
+      -- These two backends serve no clients. An alert and the startup probe count their servers.
+      reported = function(name) return reports[name] == "master" end,
+      -- A standby site that is in sync reports `replica`.
+      receiving = function(name) return reports[name] == "receiving" or reports[name] == "replica" end,
+    }
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local enabled = {}
+    for backend in pairs(CONDITIONS) do enabled[backend] = {} end
+
+    local function update_backends()
+      -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
+      for _, wanted in ipairs({ true, false }) do
+        for backend, condition in pairs(CONDITIONS) do
+          for name, server in pairs(core.backends[backend] and core.backends[backend].servers or {}) do
+            if condition(name) == wanted and (enabled[backend][name] or false) ~= wanted then
+              enabled[backend][name] = wanted or nil
+              if wanted then server:set_ready() else server:set_maint() end
+            end
+          end
+        end
+      end
+    end
+
+    local function record(name, report)
+      local previous = reports[name]
+      reports[name] = report
+      if report == "unsure" then
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
+        if previous == "unsure" and roles[name] == "replica" then roles[name] = "none" end
+        return
+      end
+      -- A repeated `master` report may come from an isolated old master. It replaces the current master only if that
+      -- server's agent no longer confirms the role.
+      if report == "master" and (roles[name] ~= "master" or reports[master] ~= "master") then master = name end
+      roles[name] = report
+      if report ~= "master" and name == master then
+        master = nil
+        for other, role in pairs(roles) do
+          if role == "master" and reports[other] then master = other end
+        end
+      end
+    end
+
+    -- Whether the last client has left during a graceful stop. HAProxy exits only after the agents' connections close too.
+    local function is_drained()
+      local info = core.get_info()
+      return info.Stopping == 1 and info.CurrConns == 0
+    end
+
+    local function read_reports(name, server)
+      -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
+      local host = string.match(server:get_addr() or "", "^(.+):%d+$")
+      if not host then return end
+      local agent = core.tcp()
+      agent:settimeout(CONNECT_TIMEOUT_S)
+      if agent:connect(host, ROLE_PORT) then
+        agent:settimeout(READ_TIMEOUT_S)
+        agent:send(GREETING)
+        while not is_drained() do
+          local report = agent:receive("*l")
+          if not report then break end
+          record(name, report)
+          update_backends()
+          -- HAProxy times out a connection on which one side never sends anything.
+          agent:send("\n")
+        end
+      end
+      agent:close()
+    end
+
+    core.register_task(function()
+      for name, server in pairs(core.backends.master.servers) do
+        core.register_task(function()
+          while not is_drained() do
+            read_reports(name, server)
+            reports[name] = nil
+            update_backends()
+            core.msleep(RECONNECT_DELAY_MS)
+          end
+        end)
+      end
+    end)
+
+    -- Hold new connections until a server is available, because a refused client backs off for longer each time.
+    core.register_action("await", { "tcp-req" }, function(_, backend)
+      local waited = 0
+      while not next(enabled[backend]) and waited < SERVER_WAIT_MS do
+        core.msleep(10)
+        waited = waited + 10
+      end
+    end, 1)
   haproxy.cfg: |
     global
       nbthread 2
       maxconn 2489
       hard-stop-after 50s
+      default-path config
+      lua-load follow.lua
 
     defaults
       mode tcp
-      timeout connect 1s
-      timeout check 500ms
       timeout client 24d
       timeout server 24d
       option clitcpka
@@ -1130,7 +1285,9 @@ data:
       srvtcpka-idle 60s
       srvtcpka-intvl 10s
       srvtcpka-cnt 3
-      retries 0
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
 
     resolvers cluster
       parse-resolv-conf
@@ -1144,49 +1301,36 @@ data:
       bind "${POD_IP}:8402"
       bind "${LOCAL}:8402"
       maxconn 1228
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await master if { nbsrv(master) eq 0 }
       default_backend master
 
     frontend to-read
       bind "${POD_IP}:8403"
       bind "${LOCAL}:8403"
       maxconn 1228
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await read if { nbsrv(read) eq 0 }
       default_backend read
 
     backend master
-      option allbackups
-      option httpchk GET /readyz?of=master
-      http-check send-state
-      http-check disable-on-404
-      default-server check port 8379 inter 100ms fastinter 300ms downinter 100ms fall 7 rise 1 on-marked-down shutdown-sessions resolvers cluster init-addr none resolve-opts allow-dup-ip
-      server observed-0 "${SERVER_0}:6379" on-marked-up shutdown-backup-sessions
-      server observed-1 "${SERVER_1}:6379" on-marked-up shutdown-backup-sessions
-      server observed-2 "${SERVER_2}:6379" on-marked-up shutdown-backup-sessions
-      server observed-0-last "${SERVER_0}:6379" no-check track last/observed-0 backup
-      server observed-1-last "${SERVER_1}:6379" no-check track last/observed-1 backup
-      server observed-2-last "${SERVER_2}:6379" no-check track last/observed-2 backup
-
-    backend last
-      timeout check 5000ms
-      option httpchk GET /readyz?of=master&unsure=404
-      http-check send-state
-      http-check disable-on-404
-      default-server check port 8379 inter 100ms fastinter 300ms downinter 100ms fall 1200 rise 1 on-marked-down shutdown-sessions resolvers cluster init-addr none resolve-opts allow-dup-ip
-      server observed-0 "${SERVER_0}:6379"
-      server observed-1 "${SERVER_1}:6379"
-      server observed-2 "${SERVER_2}:6379"
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server observed-0 "${SERVER_0}:6379" init-addr none
+      server observed-1 "${SERVER_1}:6379" init-addr none
+      server observed-2 "${SERVER_2}:6379" init-addr none
 
     backend read
       balance leastconn
-      option httpchk GET /readyz?of=replica
-      http-check send-state
-      http-check disable-on-404
-      default-server check port 8379 inter 100ms fastinter 300ms downinter 100ms fall 7 rise 1 on-marked-down shutdown-sessions resolvers cluster init-addr none resolve-opts allow-dup-ip
-      server observed-0 "${SERVER_0}:6379" on-marked-up shutdown-backup-sessions
-      server observed-1 "${SERVER_1}:6379" on-marked-up shutdown-backup-sessions
-      server observed-2 "${SERVER_2}:6379" on-marked-up shutdown-backup-sessions
-      server observed-0-as-master "${SERVER_0}:6379" no-check track master/observed-0 backup
-      server observed-1-as-master "${SERVER_1}:6379" no-check track master/observed-1 backup
-      server observed-2-as-master "${SERVER_2}:6379" no-check track master/observed-2 backup
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server observed-0 "${SERVER_0}:6379" init-addr none
+      server observed-1 "${SERVER_1}:6379" init-addr none
+      server observed-2 "${SERVER_2}:6379" init-addr none
+
+    backend reported
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server observed-0 "${SERVER_0}:6379" init-addr none
+      server observed-1 "${SERVER_1}:6379" init-addr none
+      server observed-2 "${SERVER_2}:6379" init-addr none
 
     frontend status
       mode http
@@ -1358,7 +1502,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: observed-proxy-4ea5e458
+            name: observed-proxy-892dc8e5
           name: config
 ---
 apiVersion: policy/v1
@@ -1531,15 +1675,6 @@ spec:
               - key: app.kubernetes.io/component
                 operator: In
                 values:
-                  - proxy
-            matchLabels:
-              app.kubernetes.io/instance: observed
-              app.kubernetes.io/name: redis-sentinel
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
                   - verification
             matchLabels:
               app.kubernetes.io/instance: observed
@@ -1554,6 +1689,15 @@ spec:
         - port: 8379
           protocol: TCP
     - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - proxy
+            matchLabels:
+              app.kubernetes.io/instance: observed
+              app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
               redis-sentinel.cdk8s.io/client-observed: "true"
@@ -1609,7 +1753,7 @@ spec:
           protocol: TCP
         - port: 6380
           protocol: TCP
-        - port: 8379
+        - port: 8380
           protocol: TCP
       to:
         - podSelector:
@@ -2197,9 +2341,9 @@ spec:
             description: No agent reports a master to this proxy. If the proxy cannot reach the agent of the last known master, it keeps routing to that server. In all other cases, it closes client connections.
             runbook: |-
               This HAProxy pod cannot find the master. If `RedisSentinelNoMaster` is firing, resolve that first. Otherwise check that
-              the master's agent is running. The proxy must resolve each pod's Service, and reach its agent on port 8379.
+              the master's agent is running. The proxy must resolve each pod's Service, and reach its agent on port 8380.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a proxy without a master
-          expr: (max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="master"}) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
+          expr: (max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="reported"}) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
           labels:
             severity: critical
@@ -4387,7 +4531,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-415d752c
+  name: observed-verify-3e104703
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4479,9 +4623,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-25b648c4
+                  name: observed-verify-d0be6ffb
               - configMap:
-                  name: observed-verify-0db0bd0f
+                  name: observed-verify-65e60461
         - name: password
           secret:
             defaultMode: 288

@@ -378,91 +378,115 @@ metadata:
   name: production-sidecar
 data:
   follow.lua: |
-    -- follow.lua: routes connections to the master, based on the roles that the agents report.
+    -- follow.lua: routes connections by the roles that the agents report. The shared proxies and the sidecar both load it.
     --
-    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
-    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
-    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
+    -- Each agent reports its server's role (`master`, `replica`, `receiving`, `none`, `unsure`) on connect, on every change,
+    -- and every few seconds. The server that most recently became `master` gets the traffic. Connections to the previous
+    -- master are closed immediately, so that clients reconnect instead of waiting for a dead node.
 
     -- The port on which each agent reports its server's role.
-    local PORT = 8380
+    local ROLE_PORT = 8380
+    -- The connect timeout for an agent, in seconds. It is short, so that a replaced pod is found before it can be master.
+    local CONNECT_TIMEOUT_S = 1
     -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
-    local SILENT_S = 11
+    local READ_TIMEOUT_S = 11
     -- The delay before reconnecting to an agent, in milliseconds.
-    local AGAIN_MS = 500
+    local RECONNECT_DELAY_MS = 500
     -- How long a new connection waits if there is no master, in milliseconds.
-    local WAIT_MS = 1000
+    local SERVER_WAIT_MS = 1000
     -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
     -- enough bytes to rule out TLS and HTTP.
     local GREETING = string.rep("\n", 8)
 
-    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
-    -- and `unsure` is whether the agent's last report was `unsure`.
-    local said, heard, unsure = {}, {}, {}
+    -- Two tables by server name. `roles` has the last role other than `unsure`. `reports` has the last report, or nil while
+    -- the agent is unreachable.
+    local roles, reports = {}, {}
     local master
 
-    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
-    local led = { master = {}, read = {} }
-    local function lead(backend, name, wanted)
-      if (led[backend][name] or false) == wanted then return end
-      led[backend][name] = wanted or nil
-      local server = core.backends[backend].servers[name]
-      if wanted then server:set_ready() else server:set_maint() end
+    local function is_replica(name)
+      return roles[name] == "replica" and reports[name] ~= nil
     end
 
-    -- Updates both backends. Reads go to the master if no replica is available.
-    local function settle()
-      local replicas = 0
-      for name in pairs(core.backends.read.servers) do
-        if said[name] == "replica" and heard[name] then replicas = replicas + 1 end
+    local function has_replica()
+      for name in pairs(roles) do
+        if is_replica(name) then return true end
       end
+      return false
+    end
+
+    -- The condition under which each backend enables a server. A configuration may omit any backend except `master`.
+    local CONDITIONS = {
+      -- A master keeps its traffic while its agent is unreachable, for example in a crash loop.
+      master = function(name) return name == master end,
+      read = function(name) return is_replica(name) or name == master and not has_replica() end,
+      -- These two backends serve no clients. An alert and the startup probe count their servers.
+      reported = function(name) return reports[name] == "master" end,
+      -- A standby site that is in sync reports `replica`.
+      receiving = function(name) return reports[name] == "receiving" or reports[name] == "replica" end,
+    }
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local enabled = {}
+    for backend in pairs(CONDITIONS) do enabled[backend] = {} end
+
+    local function update_backends()
       -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
       for _, wanted in ipairs({ true, false }) do
-        for name in pairs(core.backends.master.servers) do
-          local is_read = replicas == 0 and name == master or said[name] == "replica" and heard[name] == true
-          if (name == master) == wanted then lead("master", name, wanted) end
-          if is_read == wanted then lead("read", name, wanted) end
+        for backend, condition in pairs(CONDITIONS) do
+          for name, server in pairs(core.backends[backend] and core.backends[backend].servers or {}) do
+            if condition(name) == wanted and (enabled[backend][name] or false) ~= wanted then
+              enabled[backend][name] = wanted or nil
+              if wanted then server:set_ready() else server:set_maint() end
+            end
+          end
         end
       end
     end
 
-    local function note(name, word)
-      heard[name] = true
-      if word == "unsure" then
+    local function record(name, report)
+      local previous = reports[name]
+      reports[name] = report
+      if report == "unsure" then
         -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
         -- takes.
-        if unsure[name] and said[name] == "replica" then said[name] = "none" end
-        unsure[name] = true
-        return settle()
+        if previous == "unsure" and roles[name] == "replica" then roles[name] = "none" end
+        return
       end
-      unsure[name] = false
-      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
-      if word == "master" and (said[name] ~= "master" or not master) then master = name end
-      if word ~= "master" and name == master then
+      -- A repeated `master` report may come from an isolated old master. It replaces the current master only if that
+      -- server's agent no longer confirms the role.
+      if report == "master" and (roles[name] ~= "master" or reports[master] ~= "master") then master = name end
+      roles[name] = report
+      if report ~= "master" and name == master then
         master = nil
-        for other, role in pairs(said) do
-          if other ~= name and role == "master" and heard[other] then master = other end
+        for other, role in pairs(roles) do
+          if role == "master" and reports[other] then master = other end
         end
       end
-      said[name] = word
-      settle()
     end
 
-    local function listen(name, server)
+    -- Whether the last client has left during a graceful stop. HAProxy exits only after the agents' connections close too.
+    local function is_drained()
+      local info = core.get_info()
+      return info.Stopping == 1 and info.CurrConns == 0
+    end
+
+    local function read_reports(name, server)
       -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
       local host = string.match(server:get_addr() or "", "^(.+):%d+$")
       if not host then return end
       local agent = core.tcp()
-      agent:settimeout(SILENT_S)
-      if agent:connect(host, PORT) and agent:send(GREETING) then
-        repeat
-          local word = agent:receive("*l")
-          if word then
-            note(name, word)
-            -- HAProxy times out a connection on which one side never sends anything.
-            agent:send("\n")
-          end
-        until not word
+      agent:settimeout(CONNECT_TIMEOUT_S)
+      if agent:connect(host, ROLE_PORT) then
+        agent:settimeout(READ_TIMEOUT_S)
+        agent:send(GREETING)
+        while not is_drained() do
+          local report = agent:receive("*l")
+          if not report then break end
+          record(name, report)
+          update_backends()
+          -- HAProxy times out a connection on which one side never sends anything.
+          agent:send("\n")
+        end
       end
       agent:close()
     end
@@ -470,12 +494,11 @@ data:
     core.register_task(function()
       for name, server in pairs(core.backends.master.servers) do
         core.register_task(function()
-          while true do
-            listen(name, server)
-            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
-            heard[name] = false
-            settle()
-            core.msleep(AGAIN_MS)
+          while not is_drained() do
+            read_reports(name, server)
+            reports[name] = nil
+            update_backends()
+            core.msleep(RECONNECT_DELAY_MS)
           end
         end)
       end
@@ -484,7 +507,7 @@ data:
     -- Hold new connections until a server is available, because a refused client backs off for longer each time.
     core.register_action("await", { "tcp-req" }, function(_, backend)
       local waited = 0
-      while not next(led[backend]) and waited < WAIT_MS do
+      while not next(enabled[backend]) and waited < SERVER_WAIT_MS do
         core.msleep(10)
         waited = waited + 10
       end
@@ -499,7 +522,6 @@ data:
 
     defaults
       mode tcp
-      timeout connect 1s
       timeout client 24d
       timeout server 24d
       option clitcpka
@@ -510,7 +532,9 @@ data:
       srvtcpka-idle 60s
       srvtcpka-intvl 10s
       srvtcpka-cnt 3
-      retries 0
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
 
     resolvers cluster
       parse-resolv-conf
@@ -524,49 +548,43 @@ data:
     frontend to-master
       bind "127.0.0.1:${MASTER_PORT}"
       tcp-request inspect-delay 2s
-      tcp-request content lua.await master
+      tcp-request content lua.await master if { nbsrv(master) eq 0 }
       default_backend master
 
     backend master
-      timeout connect 200ms
-      retries 4
-      option redispatch 1
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
-      server production-0 "production-0.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-1 "production-1.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-2 "production-2.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-3 "production-3.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-4 "production-4.${NAMESPACE}.svc.cluster.local.:6379"
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server production-0 "production-0.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-1 "production-1.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-2 "production-2.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-3 "production-3.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-4 "production-4.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
 
     frontend to-read
       bind "127.0.0.1:${READ_PORT}"
       tcp-request inspect-delay 2s
-      tcp-request content lua.await read
+      tcp-request content lua.await read if { nbsrv(read) eq 0 }
       default_backend read
 
     backend read
-      timeout connect 200ms
-      retries 4
-      option redispatch 1
       balance leastconn
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
-      server production-0 "production-0.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-1 "production-1.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-2 "production-2.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-3 "production-3.${NAMESPACE}.svc.cluster.local.:6379"
-      server production-4 "production-4.${NAMESPACE}.svc.cluster.local.:6379"
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server production-0 "production-0.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-1 "production-1.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-2 "production-2.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-3 "production-3.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
+      server production-4 "production-4.${NAMESPACE}.svc.cluster.local.:6379" init-addr libc,none
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-20fe0a12
-      ConfigMap/production-agent-854098a1
+      ConfigMap/production-agent-0deedc7a
+      ConfigMap/production-agent-690a8575
       ConfigMap/production-config-f4449c74
-      ConfigMap/production-verify-25b648c4
-      ConfigMap/production-verify-0db0bd0f
-      Job.batch/production-verify-258f1af9
+      ConfigMap/production-verify-d0be6ffb
+      ConfigMap/production-verify-65e60461
+      Job.batch/production-verify-560f8d02
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -754,6 +772,8 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
+            - --no-lazy
+            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -934,9 +954,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-20fe0a12
+                  name: production-agent-0deedc7a
               - configMap:
-                  name: production-agent-854098a1
+                  name: production-agent-690a8575
         - name: auth
           secret:
             defaultMode: 288
@@ -1188,7 +1208,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-258f1af9
+  name: production-verify-560f8d02
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1276,9 +1296,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-25b648c4
+                  name: production-verify-d0be6ffb
               - configMap:
-                  name: production-verify-0db0bd0f
+                  name: production-verify-65e60461
         - name: password
           secret:
             defaultMode: 288
