@@ -38,6 +38,7 @@ import { type IncarnationEndpoint, PodIncarnation } from './observe/incarnation.
 import type { RespQuery } from './observe/link.js';
 import { ClockSkewMonitor, MemoryLimitMonitor } from './observe/monitors.js';
 import { PeerNetwork } from './observe/peer-network.js';
+import { STATE_FILE } from './observe/state-file.js';
 import { leaseEvents, sentinelEvents } from './observe/subscription.js';
 import { takeSwitchoverRequest } from './observe/switchover-request.js';
 import { SocketTransport } from './observe/transport.js';
@@ -306,7 +307,10 @@ export class Agent implements DriverHost {
       this.fileCheck = new Periodic(FILE_POLL_MS);
     };
     try {
-      watch(settings.runDir, { persistent: false }, () => this.filesChanged()).on('error', poll);
+      watch(settings.runDir, { persistent: false }, (_, name) => {
+        // Only the agent itself writes its state file.
+        if (!name?.startsWith(STATE_FILE)) this.filesChanged();
+      }).on('error', poll);
     } catch (error) {
       poll(error as Error);
     }

@@ -153,7 +153,20 @@ export class Driver<Query> {
     this.agents.set(report.ordinal, { report, receivedAt: this.props.host.clock.now() });
     const { plan, epochRecord } = this.observed;
     if (plan.holdsReplies && plan.detectNodeLoss && report.ordinal === epochRecord?.term.master) this.leaseRenewed();
-    if (isNew) this.changed();
+    if (isNew && !this.canWait(report)) this.changed();
+  }
+
+  /**
+   * Whether a report gives this agent nothing to do in the running election. Only the coordinator acts on a running
+   * server's promise, and only the chosen agent acts on the choice. The others read the report in their next pass, which
+   * runs every 100 ms until there is a master. An earlier pass would take CPU time from the election.
+   */
+  private canWait({ ballot, term, choice, position, server }: AgentReport): boolean {
+    const own = this.memory.member.report;
+    if (own?.ballot.epoch !== ballot.epoch || server !== 'running') return false;
+    if (term.epoch === ballot.epoch || own.term.epoch === ballot.epoch) return false;
+    if (own.choice || choice) return own.choice !== undefined || choice?.master !== own.ordinal;
+    return !position || (position.stream !== undefined && ballot.coordinator !== this.observed.agentId);
   }
 
   /** Handles the end of the connection to another agent. */
@@ -192,8 +205,8 @@ export class Driver<Query> {
     this.memory = decision.memory;
     if (isNewReport) {
       host.publish(report);
-      // The agent's own report is an input of its decisions too.
-      this.changed();
+      // The agent's own report is an input of its decisions too. The result of a role change triggers a pass anyway.
+      if (!this.canWait(report) && this.memory.member.role.pending === undefined) this.changed();
     }
     for (const event of decision.log) host.log(event);
     for (const order of decision.orders) this.execute(order);

@@ -92,13 +92,10 @@ export class PeerPollers<Query> {
     this.serverPollers[this.props.plan.servers.indexOf(address)]?.expire('info');
   }
 
-  /**
-   * Requests an immediate SENTINEL MASTER poll of the nearest Sentinel (this pod's, if it has one). Also schedules a
-   * run of the decision functions.
-   */
+  /** Sends SENTINEL MASTER to the nearest Sentinel (this pod's, if it has one), at once or after a pending poll. */
   expireNearest(): void {
     this.nearest?.expire('view');
-    this.props.changed();
+    this.nearest?.want('view', 0, this.props.now());
   }
 
   /** Sends the polls that are due, and returns the time of the next poll. */

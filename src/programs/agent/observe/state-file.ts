@@ -5,6 +5,8 @@ import type { Substitute } from '../decide/orders.js';
 import type { SavedMemory } from '../decide/saved-memory.js';
 import type { LoadFailure } from './volume.js';
 
+export const STATE_FILE = 'agent.json';
+
 /** One start of the server. */
 export interface ServerStart {
   /** The unique ID of the container run, which changes each time the container restarts. */
@@ -42,7 +44,7 @@ export class StateFile {
   private text: string;
 
   constructor(runDir: string) {
-    this.path = join(runDir, 'agent.json');
+    this.path = join(runDir, STATE_FILE);
     this.text = readText(this.path) ?? '{}';
   }
 
