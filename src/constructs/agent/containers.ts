@@ -103,12 +103,6 @@ export const AGENT_LISTENERS: readonly Listener[] = [
 const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-size=1'] as const;
 
 /**
- * The flags that make V8 compile all code at startup, and keep it. V8 would otherwise compile the rarely used code of an
- * election during the outage. The flags shorten a switchover by about 8 ms, and cost 9 MiB (docs/durability-evidence.md).
- */
-const EAGER_COMPILATION = ['--no-lazy', '--no-flush-bytecode'] as const;
-
-/**
  * Returns the agent's container. The agent decides when the server and Sentinel start, and in which role. It also
  * promotes servers, demotes them and pauses their writes, when that is safer or faster than relying on Sentinel.
  *
@@ -122,7 +116,7 @@ export function agentContainer(
   return container({
     name: 'agent',
     image: images.node,
-    command: ['node', ...V8, ...EAGER_COMPILATION, `${CONFIG_DIR}/agent.cjs`],
+    command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
     env: [...agentEnvironment(facts, parts), ...(writesExporterPasswords ? exporterEnvironment() : [])],
     resources: resources.agent,
     volumeMounts: memberMounts([
