@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-0deedc7a
-      ConfigMap/application-agent-690a8575
+      ConfigMap/application-agent-baa0cad6
+      ConfigMap/application-agent-d5776711
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -736,8 +736,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -918,9 +916,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-0deedc7a
+                  name: application-agent-baa0cad6
               - configMap:
-                  name: application-agent-690a8575
+                  name: application-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

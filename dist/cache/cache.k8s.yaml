@@ -679,8 +679,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-0deedc7a
-      ConfigMap/cache-agent-690a8575
+      ConfigMap/cache-agent-baa0cad6
+      ConfigMap/cache-agent-d5776711
       ConfigMap/cache-auth-3891f5ba
       ConfigMap/cache-config-60f32488
       ConfigMap/cache-verify-d0be6ffb
@@ -875,8 +875,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -1057,9 +1055,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-0deedc7a
+                  name: cache-agent-baa0cad6
               - configMap:
-                  name: cache-agent-690a8575
+                  name: cache-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

@@ -566,8 +566,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-0deedc7a
-      ConfigMap/development-agent-690a8575
+      ConfigMap/development-agent-baa0cad6
+      ConfigMap/development-agent-d5776711
       ConfigMap/development-config-8d852b23
       ConfigMap/development-verify-d0be6ffb
       ConfigMap/development-verify-65e60461
@@ -762,8 +762,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -944,9 +942,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-0deedc7a
+                  name: development-agent-baa0cad6
               - configMap:
-                  name: development-agent-690a8575
+                  name: development-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

@@ -623,8 +623,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-0deedc7a
-      ConfigMap/observed-agent-690a8575
+      ConfigMap/observed-agent-baa0cad6
+      ConfigMap/observed-agent-d5776711
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-d0be6ffb
@@ -858,8 +858,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -1046,9 +1044,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-0deedc7a
+                  name: observed-agent-baa0cad6
               - configMap:
-                  name: observed-agent-690a8575
+                  name: observed-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

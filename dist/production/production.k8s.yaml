@@ -579,8 +579,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-0deedc7a
-      ConfigMap/production-agent-690a8575
+      ConfigMap/production-agent-baa0cad6
+      ConfigMap/production-agent-d5776711
       ConfigMap/production-config-f4449c74
       ConfigMap/production-verify-d0be6ffb
       ConfigMap/production-verify-65e60461
@@ -772,8 +772,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -954,9 +952,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-0deedc7a
+                  name: production-agent-baa0cad6
               - configMap:
-                  name: production-agent-690a8575
+                  name: production-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

@@ -601,8 +601,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-0deedc7a
-      ConfigMap/secure-agent-690a8575
+      ConfigMap/secure-agent-baa0cad6
+      ConfigMap/secure-agent-d5776711
       ConfigMap/secure-config-2f63c968
       ConfigMap/secure-verify-d0be6ffb
       ConfigMap/secure-verify-65e60461
@@ -842,8 +842,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -1059,9 +1057,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-0deedc7a
+                  name: secure-agent-baa0cad6
               - configMap:
-                  name: secure-agent-690a8575
+                  name: secure-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288

@@ -12,378 +12,378 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-0deedc7a
+  name: secure-agent-baa0cad6
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program b36efb65, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program b0ee918d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var cy=require("node:fs");var md=require("node:timers/promises"),Xo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,md.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Rr(t,e){let{delayMs:n,maxDelayMs:r=n,
+    "use strict";var ly=require("node:fs");var hd=require("node:timers/promises"),Xo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,hd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Rr(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Xo(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var Sd=require("node:crypto"),xr=require("node:fs"),Mr=require("node:path");var Ee=require("node:fs"),se=require("node:fs/promises"),En=require("node:path"),zo=require("node:zlib"),Ar=384;function G(t,e){let n=`${t}.new`;(0,Ee.writeFileSync)(
+    a)throw l;i?.(l,c)}await d.wait(o)}}var vd=require("node:crypto"),xr=require("node:fs"),Mr=require("node:path");var Ee=require("node:fs"),se=require("node:fs/promises"),En=require("node:path"),zo=require("node:zlib"),Ar=384;function G(t,e){let n=`${t}.new`;(0,Ee.writeFileSync)(
     n,e,{mode:Ar}),(0,Ee.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,se.open)(n,"w",Ar);try{await(0,se.writeFile)(r,e),await r.sync()}finally{
     await r.close()}await(0,se.rename)(n,t),await le((0,En.dirname)(t))}function lt(t){return`${JSON.stringify({...t,checksum:(0,zo.crc32)(JSON.stringify(t))})}
     `}function Rn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,zo.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Qo(t,e){
     for(let n of Zo(t))await Q(n,lt(e))}function Jo(t){let e=Zo(t).filter(r=>(0,Ee.existsSync)(r)),n=e.map(r=>Rn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function hd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,En.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
-    ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function yd(t){let e=Jo(t);return!e||Zo(
+    "no copy is intact");return n}async function yd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,En.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
+    ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function gd(t){let e=Jo(t);return!e||Zo(
     t).every(n=>M(n)===lt(e))?!1:(await Qo(t,e),!0)}function Zo(t){return[t,`${t}.copy`]}async function Le(t,e){e?await(await(0,se.open)(t,"a",Ar)).close():await(0,se.rm)(
     t,{force:!0}),await le((0,En.dirname)(t))}async function le(t){let e=await(0,se.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,Ee.readFileSync)(
     t,"utf8")}catch{return}}function X(t){(0,Ee.rmSync)(t,{force:!0})}function De(t,e){(0,Ee.writeFileSync)(t,e,{mode:Ar})}function ge(t){let e;try{e=(0,xr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var vd="the Secret's password is missing. \
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var wd="the Secret's password is missing. \
     Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",ue=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Mr.join)(e,r),o=M(s);if(o)return new t(s,gd(o));
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Mr.join)(e,r),o=M(s);if(o)return new t(s,Sd(o));
     if(n.value===void 0)return;let i=`${s}.${process.pid}`;De(i,ei([n.value]));try{(0,xr.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{X(i)}return new t(
-    s,gd(M(s)??ei([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){G(this.path,ei([e,n])),this.current=[e,n]}redacted(e){
+    s,Sd(M(s)??ei([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){G(this.path,ei([e,n])),this.current=[e,n]}redacted(e){
     return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function ei([t,e=""]){return`${t}
     ${e}
-    `}function gd(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function Xe(t){return(0,Sd.createHash)("sha256").update(t).digest("hex")}var Vt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
-    path=(0,Mr.join)(e,"user-passwords"),this.stored=hy(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
+    `}function Sd(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function Xe(t){return(0,vd.createHash)("sha256").update(t).digest("hex")}var Vt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
+    path=(0,Mr.join)(e,"user-passwords"),this.stored=yy(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
     users.map(r=>{let{value:s,missing:o,fault:i}=ge((0,Mr.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.
     hashesOf(r),d=Xe(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(
-    e)),this.stored=e),n}};function hy(t){try{return JSON.parse(t??"{}")}catch{return{}}}var yy={};function g(t,e=yy,n=""){return{name:t,fields:e,text:n}}function wd({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function bd(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var gy=3e4,Sy=32,vy=bd("agent",process.stderr);function pe(t){vy({event:t.name,...t.fields,message:wd(t)})}var Or=class{constructor(e,n=pe){this.now=e;this.emit=
+    e)),this.stored=e),n}};function yy(t){try{return JSON.parse(t??"{}")}catch{return{}}}var gy={};function g(t,e=gy,n=""){return{name:t,fields:e,text:n}}function bd({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function Ed(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var Sy=3e4,vy=32,wy=Ed("agent",process.stderr);function pe(t){wy({event:t.name,...t.fields,message:bd(t)})}var Or=class{constructor(e,n=pe){this.now=e;this.emit=
     n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
-    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<gy)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>Sy&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Et=require("node:crypto"),oe=require("node:fs"),ri=require("node:net"),ze=require("node:path"),kd=require("node:tls");var wy="/etc/redis-sentinel/auth",UA=`${wy}/password`,by="/etc/redis-sentinel/sentinel-auth",HA=`${by}/password`;var ti="/etc/redis-sentinel/program",VA=`${ti}/backup.cjs`,GA=`${ti}/mover.cjs`,YA=`${ti}/bridge.cjs`;var Ed="/data",Rd="/run/redis-sentinel";var Ad="certificate",Ey="/run/redis-sentinel-exporter",qA=`${Ey}/passwords.json`;var Md=require("node:fs"),xd=require("node:net"),Od=require("node:path");function Re(t){return t.replace(/\.$/,"")}function Pr(t){try{let[e=[],n=[]]=(0,Md.readFileSync)(
+    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<Sy)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
+    size>vy&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Et=require("node:crypto"),oe=require("node:fs"),ri=require("node:net"),ze=require("node:path"),_d=require("node:tls");var by="/etc/redis-sentinel/auth",HA=`${by}/password`,Ey="/etc/redis-sentinel/sentinel-auth",VA=`${Ey}/password`;var ti="/etc/redis-sentinel/program",GA=`${ti}/backup.cjs`,YA=`${ti}/mover.cjs`,qA=`${ti}/bridge.cjs`;var Rd="/data",Ad="/run/redis-sentinel";var Md="certificate",Ry="/run/redis-sentinel-exporter",KA=`${Ry}/passwords.json`;var xd=require("node:fs"),Od=require("node:net"),Pd=require("node:path");function Re(t){return t.replace(/\.$/,"")}function Pr(t){try{let[e=[],n=[]]=(0,xd.readFileSync)(
     ni(t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,xd.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function ni({runDir:t}){return(0,Od.join)(t,"located")}var q={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var Ry=/^tls\.([0-9a-f]{16})$/,Gt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    `).map(s=>s.split(" ").filter(o=>(0,Od.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function ni({runDir:t}){return(0,Pd.join)(t,"located")}var q={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var Ay=/^tls\.([0-9a-f]{16})$/,Gt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
     let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
     e:r,i=(0,ri.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
-    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,kd.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
+    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,_d.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
     .new`;(0,oe.rmSync)(a,{recursive:!0,force:!0}),(0,oe.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,oe.writeFileSync)((0,ze.join)(
     a,q[d]),c,{mode:384});try{(0,oe.renameSync)(a,i)}catch(d){if((0,oe.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return G(
-    (0,ze.join)(this.settings.runDir,Ad),(0,ze.basename)(i)),o}removeAllExcept(...e){for(let n of(0,oe.readdirSync)(this.settings.runDir)){let[,r]=Ry.exec(n)??[];r!==
+    (0,ze.join)(this.settings.runDir,Md),(0,ze.basename)(i)),o}removeAllExcept(...e){for(let n of(0,oe.readdirSync)(this.settings.runDir)){let[,r]=Ay.exec(n)??[];r!==
     void 0&&!e.includes(r)&&(0,oe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ze.join)(this.settings.runDir,`tls.${e}`)}};function Tr(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function Ir(t,e){return Qe(t)?{servers:t.servers.map(Re),sentinels:t.sentinels.map(Re)}:e}function _d(t,e){let n=(r,s)=>r.map((o,i)=>[Re(o),s[i]]);
+    exec(t)?.[1]}function Ir(t,e){return Qe(t)?{servers:t.servers.map(Re),sentinels:t.sentinels.map(Re)}:e}function Nd(t,e){let n=(r,s)=>r.map((o,i)=>[Re(o),s[i]]);
     return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function ut(t,{clients:e}){return{host:An(t),asClient:e!=="none",now:Date.now()}}function An({
-    hasServer:t,servers:e,sentinels:n,ordinal:r}){return Re((t?e:n)[r])}function Qe({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var Ay="Create the Se\
-    cret, or add the missing key to it",My="1.3.6.1.5.5.7.3.1",xy="1.3.6.1.5.5.7.3.2";function pt(t,e){let n={};for(let[i,a]of Object.entries(q))try{n[i]=(0,oe.readFileSync)(
+    hasServer:t,servers:e,sentinels:n,ordinal:r}){return Re((t?e:n)[r])}function Qe({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var My="Create the Se\
+    cret, or add the missing key to it",xy="1.3.6.1.5.5.7.3.1",Oy="1.3.6.1.5.5.7.3.2";function pt(t,e){let n={};for(let[i,a]of Object.entries(q))try{n[i]=(0,oe.readFileSync)(
     (0,ze.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,ze.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,ze.join)(t,a)} is missing. ${Ay}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:Oy({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function Oy(t,{
-    host:e,asClient:n,now:r}){let s=Pd(t.cert,q.cert),o=Pd(t.ca,q.ca),[i]=s;if(!i.checkPrivateKey(Py(t.key)))throw new Error(`${q.key} does not match the certificat\
-    e in ${q.cert}. Use the key that the certificate was issued for`);let a=Ty(s,o);for(let c of a)Iy(c,r);ky(i,e),_y(i,n);let d=(0,Et.createHash)("sha256").update(
-    Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function Pd(t,e){let n=t.match(
+    fault:`${(0,ze.join)(t,a)} is missing. ${My}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:Py({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function Py(t,{
+    host:e,asClient:n,now:r}){let s=Td(t.cert,q.cert),o=Td(t.ca,q.ca),[i]=s;if(!i.checkPrivateKey(Ty(t.key)))throw new Error(`${q.key} does not match the certificat\
+    e in ${q.cert}. Use the key that the certificate was issued for`);let a=Iy(s,o);for(let c of a)ky(c,r);_y(i,e),Ny(i,n);let d=(0,Et.createHash)("sha256").update(
+    Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function Td(t,e){let n=t.match(
     /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains no PEM certificate (-----BEGIN CERTIFICATE--\
-    ---)`);return n.map((r,s)=>{try{return new Et.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function Py(t){if(t.includes(
+    ---)`);return n.map((r,s)=>{try{return new Et.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function Ty(t){if(t.includes(
     "ENCRYPTED"))throw new Error(`${q.key} has a passphrase. Store the key unencrypted`);try{return(0,Et.createPrivateKey)(t)}catch{throw new Error(`${q.key} contai\
-    ns no PEM private key`)}}function Ty(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Td(d,o));if(i)return i.fingerprint256===o.fingerprint256?
-    n:[...n,i];let a=t.find(d=>!n.includes(d)&&Td(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${q.ca} has signed the certificate in\
-     ${q.cert}, whose issuer is ${Ld(r)}. Add the root CA to ${q.ca}, and append any intermediate CAs to the certificate`)}function Td(t,e){try{return e.checkIssued(
-    t)&&e.verify(t.publicKey)}catch{return!1}}function Iy({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${Ld(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
-     expired on ${Id(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${Id(t)}. Wait, or correct the node's clock`)}function Nd({cert:t},e){
-    return Cd(new Et.X509Certificate(t),e)}function Cd(t,e){return((0,ri.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function ky(t,e){if(Cd(t,e))return;let n=t.
+    ns no PEM private key`)}}function Iy(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Id(d,o));if(i)return i.fingerprint256===o.fingerprint256?
+    n:[...n,i];let a=t.find(d=>!n.includes(d)&&Id(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${q.ca} has signed the certificate in\
+     ${q.cert}, whose issuer is ${Dd(r)}. Add the root CA to ${q.ca}, and append any intermediate CAs to the certificate`)}function Id(t,e){try{return e.checkIssued(
+    t)&&e.verify(t.publicKey)}catch{return!1}}function ky({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${Dd(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
+     expired on ${kd(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${kd(t)}. Wait, or correct the node's clock`)}function Cd({cert:t},e){
+    return Ld(new Et.X509Certificate(t),e)}function Ld(t,e){return((0,ri.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function _y(t,e){if(Ld(t,e))return;let n=t.
     subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not include this pod's host name ${e}. Its names are ${r}`)}
-    function _y({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(My))throw new Error("the certificate is not valid for a server. Issue it with extende\
-    dKeyUsage serverAuth");if(e&&!t.includes(xy))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
-    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function Id(t){return new Date(t).toISOString().replace(".\
-    000Z","Z")}function Ld(t){return`'${(t??"").split(`
-    `).join(", ")}'`}var Dd=500;async function Fd(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:si(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function si(t,e,n,r){
-    if(e===void 0)return ue.none();for(;;){let s=ge(e),o=ue.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?vd:`password: ${s.fault}`,s.missing?"wait\
-    ing":"error"),await new Promise(i=>setTimeout(i,Dd))}}async function $d(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=pt(n.dir,
-    ut(t,n));if(o)return t.exporter!==void 0&&Qe(t)&&!Nd(o,s)&&pe(g("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the \
-    server`)),new Gt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,Dd))}}var Hm=require("node:crypto"),Io=require("node:fs"),Ga=require("node:path");var jd={downAfter:Yt("DOWN_AFTER_MS",1,100),failoverTimeout:Yt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Ny("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Yt("\
+    function Ny({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(xy))throw new Error("the certificate is not valid for a server. Issue it with extende\
+    dKeyUsage serverAuth");if(e&&!t.includes(Oy))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
+    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function kd(t){return new Date(t).toISOString().replace(".\
+    000Z","Z")}function Dd(t){return`'${(t??"").split(`
+    `).join(", ")}'`}var Fd=500;async function $d(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:si(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function si(t,e,n,r){
+    if(e===void 0)return ue.none();for(;;){let s=ge(e),o=ue.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?wd:`password: ${s.fault}`,s.missing?"wait\
+    ing":"error"),await new Promise(i=>setTimeout(i,Fd))}}async function jd(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=pt(n.dir,
+    ut(t,n));if(o)return t.exporter!==void 0&&Qe(t)&&!Cd(o,s)&&pe(g("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the \
+    server`)),new Gt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,Fd))}}var Vm=require("node:crypto"),Io=require("node:fs"),Ya=require("node:path");var Bd={downAfter:Yt("DOWN_AFTER_MS",1,100),failoverTimeout:Yt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Cy("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Yt("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Yt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:Yt("MAX_LAG",1e3),strict:kr("FENCE"),holdsReplies:kr("HOLDS_REPLIES"),syncsWrites:kr("SYNCS_WRITES"),detectNodeLoss:kr("DETECT_NODE_LOSS"),grace:Yt("GRAC\
     E",1e3,1)};function Yt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function kr(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function Ny(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Bd=Object.keys(jd);function Wd(t){return Object.fromEntries(Bd.map(e=>[e,jd[e].read(t)]))}function Ud(t){return Object.fromEntries(Bd.map(e=>[e,t[e]]))}function qt({detectNodeLoss:t,
+    oneOf(t,["yes","no"])==="yes"}}function Cy(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Wd=Object.keys(Bd);function Ud(t){return Object.fromEntries(Wd.map(e=>[e,Bd[e].read(t)]))}function Hd(t){return Object.fromEntries(Wd.map(e=>[e,t[e]]))}function qt({detectNodeLoss:t,
     holdsReplies:e}){return t&&!e}function Ae(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Kt(t){
     let e=Ae(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repl\
     ica":"master",loading:e.get("loading")==="1",offset:ie(e,r?"slave_repl_offset":"master_repl_offset",0),priority:ie(e,"slave_priority",-1),master:e.get("master_h\
     ost")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?oi(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?oi(e,"master_link_down_since_s\
-    econds"):0,replicas:Cy(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
+    econds"):0,replicas:Ly(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
     streamOffset:o?ie(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?ie(e,"repl_backlog_first_byte_offset",0):void 0,changes:ie(
     e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function _r(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
-    reduce((e,[,n])=>e+Number(n),0)}function Cy(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Mn(r);e.push({host:s.get("ip")??"",port:ie(s,"\
+    reduce((e,[,n])=>e+Number(n),0)}function Ly(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Mn(r);e.push({host:s.get("ip")??"",port:ie(s,"\
     port",0),state:s.get("state")??"",offset:ie(s,"offset",0),lagMs:oi(s,"lag")})}return e}function Mn(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function ie(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function oi(t,e){let n=ie(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function J(t){return Array.isArray(t)}function Hd(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function oi(t,e){let n=ie(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function J(t){return Array.isArray(t)}function Vd(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Fe(t){return t.kind!=="silent"?t.message:t.message??`n\
     o reply within ${Math.round(t.afterMs)} ms`}function $e(t){let e=ft(t),n=r=>Number(e.get(r)??-1);return{master:ii(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),pingPendingMs:n(
     "last-ping-sent")}}function Nr(t){return J(t)?t.map(e=>ii(ft(e))):[]}function Xt(t){return(J(t)?t.map(ft):[]).map(n=>({...ii(n),priority:Number(n.get("slave-pri\
     ority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}
     function Cr(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function ft(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ii(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function Vd(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Gd(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=Ly(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function Gd(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Yd(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=Dy(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
     void 0&&n-d>=1e4||c&&(s?.isOutdated||s?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
-    memory:{outdatedSince:d,restartedAt:a}}}function Ly({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
-    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var qd=require("node:dns/promises"),Je=require("node:fs"),ai=require("node:net"),mt=require("node:path"),di=require("node:timers/promises");var Dy="hosts",Fy=500;async function Kd(t){let{settings:e,resolve:n=zd,everyMs:r=Fy}=t,s=Pr(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    memory:{outdatedSince:d,restartedAt:a}}}function Dy({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
+    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Kd=require("node:dns/promises"),Je=require("node:fs"),ai=require("node:net"),mt=require("node:path"),di=require("node:timers/promises");var Fy="hosts",$y=500;async function Xd(t){let{settings:e,resolve:n=Qd,everyMs:r=$y}=t,s=Pr(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,di.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Xd(e,
-    l),l}function Xd(t,{servers:e,sentinels:n}){G(ni(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return zd(e,
+    l),l}function zd(t,{servers:e,sentinels:n}){G(ni(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function zd(t){return(0,ai.isIP)(t)!==0?t:(await(0,qd.lookup)(t)).address}function Qd({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...Yd(t,r.
-    servers),...Yd(e,r.sentinels)])].filter(([a])=>(0,ai.isIP)(a)===0).map(([a,d])=>`${d} ${Re(a)}`),i=(0,mt.join)(n,Dy);(0,Je.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    `)}async function Qd(t){return(0,ai.isIP)(t)!==0?t:(await(0,Kd.lookup)(t)).address}function Jd({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...qd(t,r.
+    servers),...qd(e,r.sentinels)])].filter(([a])=>(0,ai.isIP)(a)===0).map(([a,d])=>`${d} ${Re(a)}`),i=(0,mt.join)(n,Fy);(0,Je.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
     (0,Je.rmdirSync)(i),(0,Je.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
     `)}
-    `,{mode:420})}function Yd(t,e){return t.map((n,r)=>[n,e[r]])}var $y=5e3,ci="former-addresses.json",li="sentinel.outdated";function Lr(t){return JSON.parse(M((0,mt.join)(
-    t,ci))??"{}")}function Jd(t){return(0,Je.existsSync)((0,mt.join)(t,ci))}function Zd(t){return(0,Je.existsSync)((0,mt.join)(t,li))}function ec(t){X((0,mt.join)(t,
-    li))}async function tc(t,e){let{settings:n,resolve:r=zd,everyMs:s=$y}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map(
+    `,{mode:420})}function qd(t,e){return t.map((n,r)=>[n,e[r]])}var jy=5e3,ci="former-addresses.json",li="sentinel.outdated";function Lr(t){return JSON.parse(M((0,mt.join)(
+    t,ci))??"{}")}function Zd(t){return(0,Je.existsSync)((0,mt.join)(t,ci))}function ec(t){return(0,Je.existsSync)((0,mt.join)(t,li))}function tc(t){X((0,mt.join)(t,
+    li))}async function nc(t,e){let{settings:n,resolve:r=Qd,everyMs:s=jy}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map(
     (l,u)=>[l,o[u]])),d=Object.keys(Lr(n.runDir)),c;for(;;){await(0,di.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&
-    (l[p]=f)}let u=Vd({current:a,resolved:l,former:d,now:performance.now()},c);if(c=u.pending,!!u.adopt)return jy(n,a,u.adopt),u.adopt}}function jy(t,e,n){let{runDir:r}=t,
+    (l[p]=f)}let u=Gd({current:a,resolved:l,former:d,now:performance.now()},c);if(c=u.pending,!!u.adopt)return By(n,a,u.adopt),u.adopt}}function By(t,e,n){let{runDir:r}=t,
     s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.entries(Lr(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,mt.join)(r,ci),JSON.stringify(
-    Object.fromEntries(a))),De((0,mt.join)(r,li),"");let d=c=>c.map(l=>s[l]);Xd(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}function ht(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return ht(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var By=1e3,Wy=1e3,Dr=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new B(By);memory={};isRunning=!1;tick(e){
+    Object.fromEntries(a))),De((0,mt.join)(r,li),"");let d=c=>c.map(l=>s[l]);zd(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}function ht(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.
+    NEGATIVE_INFINITY;get due(){return ht(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Wy=1e3,Uy=1e3,Dr=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new B(Wy);memory={};isRunning=!1;tick(e){
     return this.schedule.startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,
     plan:n,clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await xn(o,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
-    master:a}=await this.observe(),{orders:d,memory:c}=Gd(i,this.memory,r.now());this.memory=c;for(let l of d)s(g("address-repair",{order:l,master:a})),l==="restart\
+    master:a}=await this.observe(),{orders:d,memory:c}=Yd(i,this.memory,r.now());this.memory=c;for(let l of d)s(g("address-repair",{order:l,master:a})),l==="restart\
     -sentinel"?this.hooks.restartSentinel():l==="reconnect-to-master"?await xn(o,"CLIENT","KILL","TYPE","master"):this.hooks.reapplyRole()}async observe(){let{plan:e,
     memberNames:n}=this.context,{canonical:r,isFormer:s}=n,o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),
     d=o(await i())??a?.master,l=(d===void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==
     e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).
     includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;if(!n.
     hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await xn(s,"SENTINEL","MASTER",e.masterName),i=await xn(s,"SENTINEL","REPLICAS",e.masterName);
-    if(o===void 0||i===void 0)return;let{host:a}=$e(o).master;return{master:r.canonical(a),isOutdated:Zd(e.runDir)||r.isFormer(a),listsFormerReplica:Xt(i).some(d=>r.
+    if(o===void 0||i===void 0)return;let{host:a}=$e(o).master;return{master:r.canonical(a),isOutdated:ec(e.runDir)||r.isFormer(a),listsFormerReplica:Xt(i).some(d=>r.
     isFormer(d.host))}}async info(e){let n=await xn(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?Kt(n):void 0}};async function xn(t,...e){
-    return t?.replyTo(e,Wy)}var ml=require("node:fs"),ki=require("node:net"),hl=require("node:path");function nc(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
+    return t?.replyTo(e,Uy)}var hl=require("node:fs"),ki=require("node:net"),yl=require("node:path");function rc(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
 
     `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
     `,r,"latin1"),r+=typeof o=="string"?n.write(o,r):o.copy(n,r),r+=n.write(`\r
-    `,r,"latin1")}return n.subarray(0,r)}function rc(t){return`*${t.length}\r
+    `,r,"latin1")}return n.subarray(0,r)}function sc(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var oc=require("node:net"),ic=require("node:tls");function ac({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function dc(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var Uy=1e4,sc=Buffer.allocUnsafe(64*1024);function cc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:sc,callback:a=>(r?.(sc.subarray(0,
-    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Uy};return n?(0,ic.connect)({...i,...n}):(0,oc.connect)(i)}var Hy=["ECONNRESET","ECONNABORTED","EPIPE"],Vy=[
-    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Gy=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function lc(t,e){if(t instanceof AggregateError)return Yy(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    Hy.includes(n)?{kind:"refused",message:r}:Gy.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Yy(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Vy.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var ui={replyBytes:67108864,lineBytes:65536,depth:16},ae=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},uc=32,qy=64*1024,Ky={"+":t=>t,"-":t=>({
-    error:t}),":":Qy,"(":t=>t,",":Jy,"#":t=>t==="t"?1:0,_:()=>null},Xy=["$","!","="],zy={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},pc=13,fc=10,Fr=class{constructor(e,n=ui,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    `).join("")}`}var ic=require("node:net"),ac=require("node:tls");function dc({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function cc(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(t)}var Hy=1e4,oc=Buffer.allocUnsafe(64*1024);function lc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:oc,callback:a=>(r?.(oc.subarray(0,
+    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Hy};return n?(0,ac.connect)({...i,...n}):(0,ic.connect)(i)}var Vy=["ECONNRESET","ECONNABORTED","EPIPE"],Gy=[
+    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Yy=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function uc(t,e){if(t instanceof AggregateError)return qy(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    Vy.includes(n)?{kind:"refused",message:r}:Yy.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function qy(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!Gy.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}var ui={replyBytes:67108864,lineBytes:65536,depth:16},ae=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},pc=32,Ky=64*1024,Xy={"+":t=>t,"-":t=>({
+    error:t}),":":Jy,"(":t=>t,",":Zy,"#":t=>t==="t"?1:0,_:()=>null},zy=["$","!","="],Qy={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},fc=13,mc=10,Fr=class{constructor(e,n=ui,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    fc,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ae(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==pc)throw new ae("a line does not end in CR LF");let d=String.
+    mc,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ae(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==fc)throw new ae("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==pc||a[d+s+1]!==fc)throw new ae("a bulk\
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==fc||a[d+s+1]!==mc)throw new ae("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=Ky[e]?.(n),s=zy[e];if(r!==void 0)this.add(r);else if(Xy.includes(e))this.startBulk(e,mc(n));else if(s)this.startList(s.kind,s.per*mc(
+    4):c),o}parseLine(e,n){let r=Xy[e]?.(n),s=Qy[e];if(r!==void 0)this.add(r);else if(zy.includes(e))this.startBulk(e,hc(n));else if(s)this.startList(s.kind,s.per*hc(
     n));else throw new ae(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new ae(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new ae(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new ae("a push message inside a reply");n<0?this.add(null):(this.count(uc),this.open.push({kind:e,items:[],
-    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(uc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new ae("a push message inside a reply");n<0?this.add(null):(this.count(pc),this.open.push({kind:e,items:[],
+    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(pc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
     e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new ae(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>qy&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Qy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ae(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Jy(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function mc(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ae(
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Ky&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Jy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ae(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Zy(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function hc(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ae(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var On=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};var hc=["subscribe","psubscribe","ssubscribe"],Zy=["message","pmessage","smessage"],eg=["CLIENT","REPLY","SKIP"],tg=1e3,ng=1e4,Rt=class t{constructor(e,n){this.
+    timeout=setTimeout(n,Math.min(e,this.ms))}};var yc=["subscribe","psubscribe","ssubscribe"],eg=["message","pmessage","smessage"],tg=["CLIENT","REPLY","SKIP"],ng=1e3,rg=1e4,Rt=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Fr((r,s)=>this.receive(
-    r,s),n.limits,n.encoding),this.socket=cc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(lc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
+    r,s),n.limits,n.encoding),this.socket=lc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(uc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
     e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??ng)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(eg,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??rg)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(tg,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=tg}=this.endpoint,r=ac(this.endpoint);this.connectTimer=new On(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&dc(s.message);s.kind==="reply"||o?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=ng}=this.endpoint,r=dc(this.endpoint);this.connectTimer=new On(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&cc(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=hc.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>pi(i,{kind:"silent",
+    let s=performance.now(),o=yc.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>pi(i,{kind:"silent",
     afterMs:performance.now()-s});i.timer=new On(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(rg)?e.map(rc).join(""):nc(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(sg)?e.map(sc).join(""):rc(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof ae))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
-    ended)return;let r=J(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&hc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(J(e)&&(n||this.subscribed&&Zy.includes(String(r)))){this.options.onPush?.(e);return}let o=sg(e);s&&2*++this.replied>=this.pending.length&&(this.
+    ended)return;let r=J(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&yc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(J(e)&&(n||this.subscribed&&eg.includes(String(r)))){this.options.onPush?.(e);return}let o=og(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?pi(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))pi(n,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Ze(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Rt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function rg(t){return t.every(e=>typeof e=="string")}function pi(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function sg(t){
-    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:Hd(t.error),message:t.error}}function yc(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var $r=1,fi="in use";function gc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function jr(t){return yc(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),$r)}var vc=5e3,Sc=1e4,og=3e4,ig=6e4;function wc(){return{polledAt:Number.NEGATIVE_INFINITY}}function bc(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
+    close(),i}function sg(t){return t.every(e=>typeof e=="string")}function pi(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function og(t){
+    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:Vd(t.error),message:t.error}}function gc(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var $r=1,fi="in use";function Sc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function jr(t){return gc(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),$r)}var wc=5e3,vc=1e4,ig=3e4,ag=6e4;function bc(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ec(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
     announcesAddresses)return{memory:e,orders:[],why:fi};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
     ...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.
     own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[g("certificate-in-use",{id:n})],why:fi}:{memory:o,orders:i,
     log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which certificate the local Sentinel\
-     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<ig)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=ag(t,t.own);if(p!==void 0)return{memory:{
-    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?Sc*(1+t.own):Sc,v=t.sentinels.every((E,w)=>w===t.own||Ec(E))?m:og;if(r-f<v)return{memory:{
+     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<ag)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=dg(t,t.own);if(p!==void 0)return{memory:{
+    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?vc*(1+t.own):vc,v=t.sentinels.every((E,w)=>w===t.own||Rc(E))?m:ig;if(r-f<v)return{memory:{
     ...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,
-    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[g("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function ag({sentinels:t,current:e},n){
-    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Ec(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
-    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function Ec({healthy:t,
-    untrusted:e}){return t||e===!0}var Br=class{constructor(e,n=bc){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=wc();schedule=new B(vc);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[g("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function dg({sentinels:t,current:e},n){
+    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Rc(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
+    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function Rc({healthy:t,
+    untrusted:e}){return t||e===!0}var Br=class{constructor(e,n=Ec){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=bc();schedule=new B(wc);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
     n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
     sentinels:o,own:a,announcesAddresses:d},{memory:u,orders:p,log:f=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let y of f)n.log(y);for(let y of p)
     this.execute(y)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var dg=1e3,Se={...ui,replyBytes:6*1024*1024},fe=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var cg=1e3,Se={...ui,replyBytes:6*1024*1024},fe=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n){return new Promise(r=>this.ask(
     e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}abort(){let{session:e}=this;e&&(e.isAborted=!0,this.end(e),e.connection.
     close())}send(e,n,r){this.session??=this.open();let{session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).then(d=>{if(d.kind==="denie\
     d"&&s.readyAt===void 0&&r>1){(this.session===void 0||this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),this.send(e,n,r-1);return}
     n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?
-    r.accepted:r.used,d=Rt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:dg},{setup:typeof o=="function"?o():o,limits:Se,onPush:i,onClosed:()=>{
+    r.accepted:r.used,d=Rt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:cg},{setup:typeof o=="function"?o():o,limits:Se,onPush:i,onClosed:()=>{
     this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.
     kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}},Pn=class{link;constructor(e,n){this.link=new fe(
     {...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];
-    for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(cg(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:
-    void 0)}}abort(){this.link.abort()}};function cg(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":"busy"}case"error":return"\
-    busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var pl=require("node:path");var At="redis-sentinel:agent:mark",Rc="agent:confirm",Tn="agent:lease";var yi=require("node:fs"),gi=require("node:path");var Ac=require("node:crypto"),Mt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Mc="backup";function Me(t,e){return(0,Ac.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var xc="cdk8s-redis-sentinel:";function Oc({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
-    requirepass ${ne(t)}`;return e!==void 0?[s,r(ne(`>${t}`),ne(`>${e}`))]:n.length===0?[s]:[s,r(ne(`>${t}`))]}var lg={none:"no",optional:"optional",required:"yes"};
+    for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(lg(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:
+    void 0)}}abort(){this.link.abort()}};function lg(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":"busy"}case"error":return"\
+    busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var fl=require("node:path");var At="redis-sentinel:agent:mark",Ac="agent:confirm",Tn="agent:lease";var yi=require("node:fs"),gi=require("node:path");var Mc=require("node:crypto"),Mt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],xc="backup";function Me(t,e){return(0,Mc.createHmac)(
+    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var Oc="cdk8s-redis-sentinel:";function Pc({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
+    requirepass ${ne(t)}`;return e!==void 0?[s,r(ne(`>${t}`),ne(`>${e}`))]:n.length===0?[s]:[s,r(ne(`>${t}`))]}var ug={none:"no",optional:"optional",required:"yes"};
     function Wr(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-port ${r?.tls??e}`,...Object.entries(mi(n.dir)).map(([s,o])=>`${s}\
-     ${ne(o)}`),`tls-auth-clients ${lg[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?"no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function mi(t){
-    return{"tls-cert-file":`${t}/${q.cert}`,"tls-key-file":`${t}/${q.key}`,"tls-ca-cert-file":`${t}/${q.ca}`}}function ne(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}var Tc={server:"users.acl",sentinel:"sentinel-users.acl"};function D({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Me(
+     ${ne(o)}`),`tls-auth-clients ${ug[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?"no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function mi(t){
+    return{"tls-cert-file":`${t}/${q.cert}`,"tls-key-file":`${t}/${q.key}`,"tls-ca-cert-file":`${t}/${q.ca}`}}function ne(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}var Ic={server:"users.acl",sentinel:"sentinel-users.acl"};function D({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Me(
     n,e)}}function In(t,e){return{user:D(t,"agent","").user,get used(){return D(t,"agent",e.used).password},get accepted(){return D(t,"agent",e.accepted).password}}}
     var Ur=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
-    this.userLines(e).map(s=>[s,...r].join(" ")):[...Oc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
-    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${kc(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
-    e)){let o=hi(r)?void 0:this.hashesOf(r,s);o&&n.push(Pc(r,o))}return n}userPasswordCommand(e){return Pc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.
+    this.userLines(e).map(s=>[s,...r].join(" ")):[...Pc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
+    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${_c(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
+    e)){let o=hi(r)?void 0:this.hashesOf(r,s);o&&n.push(Tc(r,o))}return n}userPasswordCommand(e){return Tc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.
     test(n))return;if(hi(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Mt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Xe(
-    o?Me(i,e):i))}templates(e){return Ic((0,yi.readFileSync)((0,gi.join)(this.settings.configDir,Tc[e]),"utf8"))}};function je({configDir:t}){let e=(0,yi.readFileSync)(
-    (0,gi.join)(t,Tc.server),"utf8");return Ic(e).flatMap(({name:n})=>hi(n)?n:[])}function hi(t){return t!=="default"&&!Mt.includes(t)}function Ic(t){return t.split(
+    o?Me(i,e):i))}templates(e){return kc((0,yi.readFileSync)((0,gi.join)(this.settings.configDir,Ic[e]),"utf8"))}};function je({configDir:t}){let e=(0,yi.readFileSync)(
+    (0,gi.join)(t,Ic.server),"utf8");return kc(e).flatMap(({name:n})=>hi(n)?n:[])}function hi(t){return t!=="default"&&!Mt.includes(t)}function kc(t){return t.split(
     `
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function kc(t){return t.length===0?"off":["on",
-    ...t.map(e=>`#${e}`)].join(" ")}function Pc(t,e){return["ACL","SETUSER",t,"resetpass",...kc(e).split(" ")]}function h(t,e,n=ug){return{memory:t,orders:[],needs:n,why:e}}var ug={};function kn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function _c(t){return t.length===0?"off":["on",
+    ...t.map(e=>`#${e}`)].join(" ")}function Tc(t,e){return["ACL","SETUSER",t,"resetpass",..._c(e).split(" ")]}function h(t,e,n=pg){return{memory:t,orders:[],needs:n,why:e}}var pg={};function kn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
     master===e&&!n.isOutdated,d=n.isOutdated||!n.isSynced||o==="shortened",c={maxEpoch:r,file:s,mayHaveLostWrites:d,repair:o,estimate:i};return n.isUnreadable?{...c,
     epoch:0,isUnreadable:!0,mayHaveLostWrites:d||a}:a&&(o!=="shortened"||s?.epoch===t.epoch)?{...c,epoch:t.epoch,wasMaster:!0}:{...c,epoch:s?Math.min(s.epoch,r):1}}
     function Hr({replicationId:t,streamOffset:e}){return e===void 0?"":t}function _n(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
     epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?void 0:
     i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{
     ...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?
-    i:a.position}var _c={proposed:[]};function C(t){return Math.floor(t/2)+1}function xe(t,e){return t.filter(n=>n<e).length>=C(e)}function zt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    i:a.position}var Nc={proposed:[]};function C(t){return Math.floor(t/2)+1}function xe(t,e){return t.filter(n=>n<e).length>=C(e)}function zt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
     return{settled:n,proposed:r}}function Nn(t){let{settled:e,proposed:n}=zt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function Si(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!pg(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Nc(t.file,e.file)}function Nc(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Cn(t,e)>=0&&(n||!e.hasGap)}function pg({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Cc(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function Lc(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Si(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    Nc(r,o.file))}function Vr(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||
-    t.file!==void 0&&Cn(t.file,e.file)>=0}function Cn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Oe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Ln(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function vi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Dc({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:zt([t.membership,{proposed:n}])}}function Dn({record:t,ballot:e}){return Ln(t.promised,e)}function Fc({
+    !t.mayHaveLostWrites?!fg(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Cc(t.file,e.file)}function Cc(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Cn(t,e)>=0&&(n||!e.hasGap)}function fg({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Lc(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function Dc(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Si(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    Cc(r,o.file))}function Vr(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||
+    t.file!==void 0&&Cn(t.file,e.file)>=0}function Cn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Oe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Ln(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function vi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Fc({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:zt([t.membership,{proposed:n}])}}function Dn({record:t,ballot:e}){return Ln(t.promised,e)}function $c({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
     follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function wi(t,e){return e.filter(n=>n.position!==void 0&&Ln(
-    n.ballot,t))}function $c(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Nn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
-    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Lc(t.position,s))return!0;let i=d=>r?d:Cc(d),a=e.filter(({position:d})=>Si(
+    n.ballot,t))}function jc(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Nn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
+    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Dc(t.position,s))return!0;let i=d=>r?d:Lc(d),a=e.filter(({position:d})=>Si(
     i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>xe(a,d))}function xt({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function jc(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!xt(t)||!Vr(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??Ei(d)??u,f=a.isForced||fg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
-    0,lineage:p,forcedIn:f},y=Bc(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function fg({ordinal:t,record:e,ballot:n,peers:r},{
+    function Bc(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!xt(t)||!Vr(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??Ei(d)??u,f=a.isForced||mg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
+    0,lineage:p,forcedIn:f},y=Wc(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function mg({ordinal:t,record:e,ballot:n,peers:r},{
     position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===
     0||o!==t&&!a}function Ot({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
-    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function bi(t,e){let n=Ot(t);return n&&n.master!==t.ordinal?Bc(t,e,n):void 0}function Bc(t,{
+    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function bi(t,e){let n=Ot(t);return n&&n.master!==t.ordinal?Wc(t,e,n):void 0}function Wc(t,{
     run:e,info:n,position:r},s){if(!Dn(t)||n.role!=="replica")return;let o=zt([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:Hr(
-    n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function Wc({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
+    n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function Uc({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
     term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&xe([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:
-    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:zt([n.membership,{settled:a,proposed:[]}])}}function Uc(t,e,n){let r=Math.
-    max(e,...Nn(Gc(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function Hc(t,e){let n=Gc(t),r=Math.
+    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:zt([n.membership,{settled:a,proposed:[]}])}}function Hc(t,e,n){let r=Math.
+    max(e,...Nn(Yc(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function Vc(t,e){let n=Yc(t),r=Math.
     max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=vi({...Oe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{
     ...Oe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Ei(n)},membership:zt([{proposed:i},...n.map(({membership:a})=>a)])}}function Fn({term:t},e){
-    return e===void 0||t.lineage===void 0||t.lineage===e}function Vc({term:t},e){let n=e.find(s=>s.isLeading&&!Fn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
-    lineage===n.term.lineage).map(({ordinal:s})=>s);return xe(r,n.size)}function Gc(t){let e=Ei(t);return t.filter(n=>Fn(n,e))}function Ei(t){let e=({term:r})=>t.filter(
+    return e===void 0||t.lineage===void 0||t.lineage===e}function Gc({term:t},e){let n=e.find(s=>s.isLeading&&!Fn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
+    lineage===n.term.lineage).map(({ordinal:s})=>s);return xe(r,n.size)}function Yc(t){let e=Ei(t);return t.filter(n=>Fn(n,e))}function Ei(t){let e=({term:r})=>t.filter(
     s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.
-    term.lineage}var Qt=1e3,$n=400,mg=2.5*Qt,jn="See the runbook 'Manual promotion'";function me({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Fn(r,e?.term.lineage)&&
-    n.push(r);return n}function z({agents:t,epochRecord:e,now:n},r,s=mg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Fn(o.report,e?.term.lineage)?
+    term.lineage}var Qt=1e3,$n=400,hg=2.5*Qt,jn="See the runbook 'Manual promotion'";function me({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Fn(r,e?.term.lineage)&&
+    n.push(r);return n}function z({agents:t,epochRecord:e,now:n},r,s=hg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Fn(o.report,e?.term.lineage)?
     o.report:void 0}function Z(t){return[...t.agents.keys()].flatMap(e=>z(t,e)??[])}function W({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
     report.address}function Gr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:me(t).find(r=>r.address===e)?.ordinal}function Pe(t){let e=t.at(-1);return t.length===
-    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var hg=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
+    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var yg=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
     s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
     a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch===s&&p.master===a&&c++}return{
     answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function L(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Yr(t,e){for(let n of t.sentinels.values())
-    if(L(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var yg=2e3;function Bn(t){return t.linkUp&&
-    t.heardMs<yg}function de(t,e,n=hg){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Be(t){return t?.contact==="denied"||
+    if(L(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var gg=2e3;function Bn(t){return t.linkUp&&
+    t.heardMs<gg}function de(t,e,n=yg){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Be(t){return t?.contact==="denied"||
     t?.contact==="untrusted"||t?.contact==="busy"}function N(t){return t.servers.get(t.plan.me)}function Pt({role:t,master:e},n){return t==="replica"&&e===n}function We(t){
-    return N(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(N(t),t.server.since):void 0}function Yc(t){return N(t)?.contact===
+    return N(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(N(t),t.server.since):void 0}function qc(t){return N(t)?.contact===
     "refused"}function Te(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function qr({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
     contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${C(t.sentinels.length)} are required`+r("d\
     enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
-    nnections to")}var qc=6e4,gg=400,Sg=1e3,vg=1e4,wg=13e3,bg=500;function Kc({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Sg,Math.floor(r/2))}function Kr({now:t,
-    busySince:e}){return e!==void 0&&t-e<wg}function Xc(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=L(d,
-    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=Eg(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
-    l!==void 0?qc:o.downAfter,f=r?gg:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:y=-1/0}=e,v=m&&e.isConfirmed||
-    c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=bg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
-    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function Eg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<vg?"busy":"unre\
-    sponsive",c=n?d:z(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:qc,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var zc={epoch:0,offset:0,bytes:1},Wn={epoch:0,offset:0,bytes:0};function et({data:t}){return t.there&&t.fault===void 0}function Ri({data:t}){return t.there?t.fault!==
+    nnections to")}var Kc=6e4,Sg=400,vg=1e3,wg=1e4,bg=13e3,Eg=500;function Xc({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-vg,Math.floor(r/2))}function Kr({now:t,
+    busySince:e}){return e!==void 0&&t-e<bg}function zc(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=L(d,
+    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=Rg(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
+    l!==void 0?Kc:o.downAfter,f=r?Sg:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:y=-1/0}=e,v=m&&e.isConfirmed||
+    c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=Eg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
+    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function Rg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<wg?"busy":"unre\
+    sponsive",c=n?d:z(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:Kc,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
+    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var Qc={epoch:0,offset:0,bytes:1},Wn={epoch:0,offset:0,bytes:0};function et({data:t}){return t.there&&t.fault===void 0}function Ri({data:t}){return t.there?t.fault!==
     void 0:t.isSetAside===!0}function Un(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Ri(t);if(!et(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
-    bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function Qc({offset:t}){return t>1}function tt(t){
-    let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var Xr=6e4,Rg=500,Ag=5e3,Ai=50,Mg=20;function el(t,e,n,r={}){let{plan:s,now:o}=t,i=N(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
-    orders:[],needs:{},why:"the server is not listening"};let a=xg(t,n,r);if(a!==void 0)return Jc(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
+    bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function Jc({offset:t}){return t>1}function tt(t){
+    let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var Xr=6e4,Ag=500,Mg=5e3,Ai=50,xg=20;function tl(t,e,n,r={}){let{plan:s,now:o}=t,i=N(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
+    orders:[],needs:{},why:"the server is not listening"};let a=Og(t,n,r);if(a!==void 0)return Zc(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
     NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:u>=150?{own:100}:{},why:"the server replies"};let p=o-i.
-    pendingSince,f=p>=Rg?Math.max(p,u):p,m=Math.max(Xr,r.isStopping?s.grace:0),y=s.strict&&!s.holdsReplies&&n?s.maxLag:m,v={orders:[],needs:{},why:"waiting for the \
-    server's reply",again:Ai};if(f<y-2*Ai)return{...v,memory:e};let S=Og(t,e),E={...e,runs:S};return f<y||o-S.since<Ai?{...v,memory:E}:Jc(t,E,{silentMs:Math.round(f),
-    limitMs:y,reason:"unresponsive"})}function xg(t,e,{own:n,isUnloaded:r,hasLostFile:s}){let{plan:o,now:i,server:a,busySince:d,divergedRun:c}=t;return n?.server===
+    pendingSince,f=p>=Ag?Math.max(p,u):p,m=Math.max(Xr,r.isStopping?s.grace:0),y=s.strict&&!s.holdsReplies&&n?s.maxLag:m,v={orders:[],needs:{},why:"waiting for the \
+    server's reply",again:Ai};if(f<y-2*Ai)return{...v,memory:e};let S=Pg(t,e),E={...e,runs:S};return f<y||o-S.since<Ai?{...v,memory:E}:Zc(t,E,{silentMs:Math.round(f),
+    limitMs:y,reason:"unresponsive"})}function Og(t,e,{own:n,isUnloaded:r,hasLostFile:s}){let{plan:o,now:i,server:a,busySince:d,divergedRun:c}=t;return n?.server===
     "recovering"?"record-lost":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:tt(t)&&b(t)?.master===o.me?"full-sync-failed":c&&c===a.run&&b(
     t)?.linkUp?"replica-was-writable":d===void 0||!o.strict||!e?void 0:Kr(t)?Z(t).length+1<C(o.servers.length)&&!o.holdsReplies&&i-d>=o.maxLag?"long-script-while-is\
-    olated":void 0:"script-timeout"}function Jc({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<Ag?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},
-    "killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Og({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<
-    Mg?n:{since:t,stalledMs:r}}var Zc=8e3,Pg=20,Mi=25;function tl(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:
-    e,{normalSamples:a=0}=i,d={cpu:a<Pg?i.everyMs:Zc};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};
+    olated":void 0:"script-timeout"}function Zc({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<Mg?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},
+    "killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Pg({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<
+    xg?n:{since:t,stalledMs:r}}var el=8e3,Tg=20,Mi=25;function nl(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:
+    e,{normalSamples:a=0}=i,d={cpu:a<Tg?i.everyMs:el};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};
     if(!n||n.at<=i.seenAt)return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<Mi)return{memory:{everyMs:xi,seenAt:n.at,normalSamples:a+1},orders:[],
     needs:d,why:"CPU usage is normal"};if(!i.isBusy)return{memory:{everyMs:i.everyMs,isBusy:!0,seenAt:n.at},orders:[],needs:d,why:"CPU usage is high; the Sentinel m\
-    ay be in a busy loop"};let c=Math.min(Zc,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the \
-    Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var xi=1e3;var nl=1e3,rl=1e3;function sl(t,e){if(e<nl)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<nl&&n!=="confirmed"&&n!=="lease")return!1}return!0}function ol(t,e){
+    ay be in a busy loop"};let c=Math.min(el,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the \
+    Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var xi=1e3;var rl=1e3,sl=1e3;function ol(t,e){if(e<rl)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<rl&&n!=="confirmed"&&n!=="lease")return!1}return!0}function il(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Bn(t)&&Bn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=rl==s.lagMs<=rl;return n.
-    address===s.address&&n.online===s.online&&o})}function il(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
+    e.rewriting&&(t.role==="master"||Bn(t)&&Bn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=sl==s.lagMs<=sl;return n.
+    address===s.address&&n.online===s.online&&o})}function al(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
-    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var al=require("node:fs"),Ue=require("node:fs/promises"),Tt=require("node:path"),he="appendonlydir",nt="appendonly.aof.manifest",dl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
-    Tg=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function zr(t){let e=await(0,Ue.readFile)((0,Tt.join)(t,nt),"utf8").catch(()=>"");if(!e.endsWith(
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var dl=require("node:fs"),Ue=require("node:fs/promises"),Tt=require("node:path"),he="appendonlydir",nt="appendonly.aof.manifest",cl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
+    Ig=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function zr(t){let e=await(0,Ue.readFile)((0,Tt.join)(t,nt),"utf8").catch(()=>"");if(!e.endsWith(
     `
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=Tg.exec(s);if(!o)return;let i=(0,Tt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Qr({base:t,increments:e}){
+    `)){let o=Ig.exec(s);if(!o)return;let i=(0,Tt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Qr({base:t,increments:e}){
     let n=(r,s)=>`file ${r} seq ${Jt(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Jt(t){return Number(dl.exec(t??"")?.[1])}async function cl(t){let e=(await(0,Ue.readdir)(
-    t)).filter(c=>dl.test(c));e.sort((c,l)=>Jt(c)-Jt(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Jt(t){return Number(cl.exec(t??"")?.[1])}async function ll(t){let e=(await(0,Ue.readdir)(
+    t)).filter(c=>cl.test(c));e.sort((c,l)=>Jt(c)-Jt(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
     1?r.slice(-1):r},o=await zr(t);if(!o)return{...s,fault:`${nt} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
     ...s,fault:`${i} is missing, although ${nt} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Ue.stat)((0,Tt.join)(
-    t,a))).size>0?{...s,fault:`${nt} does not list ${a}`}:o}async function ll(t){return(await zr((0,Tt.join)(t,"redis",he)))?.base??""}async function It(t,e,n){let r=await(0,Ue.open)(
+    t,a))).size>0?{...s,fault:`${nt} does not list ${a}`}:o}async function ul(t){return(await zr((0,Tt.join)(t,"redis",he)))?.base??""}async function It(t,e,n){let r=await(0,Ue.open)(
     t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Oi=2**18;async function*He(t,{start:e,
     end:n}){let r=await(0,Ue.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Oi,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
     o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function Jr(t){for(let{size:e}=await(0,Ue.stat)(
-    t);e>0;e-=Oi){let n=Math.max(0,e-Oi),r=await It(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function ul(t){try{return(0,al.readdirSync)(
+    t);e>0;e-=Oi){let n=Math.max(0,e-Oi),r=await It(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function pl(t){try{return(0,dl.readdirSync)(
     (0,Tt.join)(t,"redis",he)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var Zr=class{constructor(e){this.context=e;this.servers=new Pi(e),this.sentinels=new Ti(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
-    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return kg(
-    n,s,i?o:void 0)}confirmQuery(e){return Ng(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}},Ig=100,Pi=class{constructor(e){this.context=
+    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return _g(
+    n,s,i?o:void 0)}confirmQuery(e){return Cg(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}},kg=100,Pi=class{constructor(e){this.context=
     e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Pn(Ie(this.context,o,n),r);return n!=="confirm"&&this.links.
     set(e,i.link),i}link(e){return this.links.get(e)}};function Ie({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","S\
-    ETNAME",`agent-${o}`]],a=In(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function kg(t,{canonical:e},n){return{info:{commands:()=>[
+    ETNAME",`agent-${o}`]],a=In(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function _g(t,{canonical:e},n){return{info:{commands:()=>[
     ["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Kt(r):void 0;if(!o)return!1;let i=o.replicas.map(c=>({...c,address:e(
-    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{..._g(String(r),n),keys:_r(String(r))}},d=ol(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function _g(t,{
+    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Ng(String(r),n),keys:_r(String(r))}},d=il(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Ng(t,{
     persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
-    aof_rewrite_in_progress:1`)&&ul(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Ng({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Rc,"?"],commands:()=>[
-    ["WAIT",String(t),String(Ig)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Ti=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){
+    aof_rewrite_in_progress:1`)&&pl(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Cg({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Ac,"?"],commands:()=>[
+    ["WAIT",String(t),String(kg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Ti=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){
     let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:In(r,s),endpointOf:i,
-    now:()=>a.now(),setup:o&&d?()=>Cg(r.dataDir):void 0,onReady:d?()=>this.setDebug():void 0},l=new Pn(c,n);return this.links.set(e,l.link),l}link(e){return this.links.
+    now:()=>a.now(),setup:o&&d?()=>Lg(r.dataDir):void 0,onReady:d?()=>this.setDebug():void 0},l=new Pn(c,n);return this.links.set(e,l.link),l}link(e){return this.links.
     get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
     NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:v,heardMs:S,downAfterMs:E}=$e(
     u);if(m.host==="")return!1;let w=R=>m.flags.includes(R),P=l;if(l=w("failover_in_progress"),l&&!P)return"again";s.master=Cr(f??null)?.host??m.host,s.port=m.port;
     let V={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w("s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progre\
     ss"),elected:w("failover_in_progress")&&v!=="wait_start",met:m.id!=="",isForced:w("force_failover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},
-    j=il(V,n.view);return n.view=V,n.viewAt=p,j?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=Xt(u).toSorted((m,y)=>Number(
+    j=al(V,n.view);return n.view=V,n.viewAt=p,j?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=Xt(u).toSorted((m,y)=>Number(
     a(y.host))-Number(a(m.host)));return s.replicas=f.map(({host:m})=>m),n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
     (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,
     plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(g("error",{},
     `SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){let n=Ae(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(
     n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.
     cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Mi?"same":!0}};function Ii(t){
-    let e=M((0,pl.join)(t,"sentinel","sentinel.conf"))??"";return Tr(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function fl(t){let e=t.split(`
+    let e=M((0,fl.join)(t,"sentinel","sentinel.conf"))??"";return Tr(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function ml(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function Cg(t){let e=Ii(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var Hn=1e3,es=864e5,Lg=14*es,ts=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    `))?.[1]}function Lg(t){let e=Ii(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var Hn=1e3,es=864e5,Dg=14*es,ts=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
     this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new Br(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
     why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/es*10)/10,...this.ignored!==void 0&&
     {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
@@ -392,7 +392,7 @@ data:
     current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
     let{value:o,fault:i}=pt(s.dir,ut(n,s));if(!o){i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
     return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(g("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>Lg||e-this.warnedAt<es)return;this.
+    this.stamp="",r(g("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>Dg||e-this.warnedAt<es)return;this.
     warnedAt=e;let s=Number((r/es).toFixed(1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
     context,r=Object.entries(mi(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(g("error",{},`the server rejected the new certificate: ${o.message}`))};
     this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,Hn)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
@@ -402,128 +402,128 @@ data:
     endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ze(s,["PING"],Hn,Se)).kind!=="untrusted"}async askSentinel(e){
     let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([n.request(["SENTINEL","MASTER",this.context.settings.
     masterName],Hn),n.request(["CLIENT","LIST"],Hn)]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,
-    away:!0};let{id:o,flags:i}=$e(r.reply).master,a=fl(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){
-    let e=this.context.settings.tls?.dir??"";return Object.values(q).map(n=>{let r=(0,ml.statSync)((0,hl.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:
-    "-"}).join(" ")}};var Di=require("node:fs/promises"),Nt=require("node:path");function gl(t,e){let n=yl(t),r=yl(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Sl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function yl(t){return t.split("-",1).join().split(".").map(Number)}var Dg={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    away:!0};let{id:o,flags:i}=$e(r.reply).master,a=ml(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){
+    let e=this.context.settings.tls?.dir??"";return Object.values(q).map(n=>{let r=(0,hl.statSync)((0,yl.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:
+    "-"}).join(" ")}};var Di=require("node:fs/promises"),Nt=require("node:path");function Sl(t,e){let n=gl(t),r=gl(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function vl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function gl(t){return t.split("-",1).join().split(".").map(Number)}var Fg={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function Fg(t){return Dg[t]}function $g(t,e,n){let r=Fg(t);return!r||r.engine===e&&gl(n,r.version)}function vl(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>$g(i,e,n));return r.filter(s).join(`
-    `)}var kt=require("node:path"),jg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,kt.join)(t,jg[e])}
+    function $g(t){return Fg[t]}function jg(t,e,n){let r=$g(t);return!r||r.engine===e&&Sl(n,r.version)}function wl(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>jg(i,e,n));return r.filter(s).join(`
+    `)}var kt=require("node:path"),Bg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,kt.join)(t,Bg[e])}
     function Vn(t){return(0,kt.join)(t,"redis.repaired")}function _t(t){return(0,kt.join)(t,"redis.snapshots")}function Gn(t){return(0,kt.join)(t,"redis.restart")}function ns(t){
-    return(0,kt.join)(t,"sentinel","addresses")}function rs(t){return(0,kt.join)(t,"redis.pid")}var _i=1;function wl(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    return(0,kt.join)(t,"sentinel","addresses")}function rs(t){return(0,kt.join)(t,"redis.pid")}var _i=1;function bl(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
     `bind ${r}`,...Wr("redis",s,l),`dir ${ne(o)}`,`pidfile ${ne(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser\
      ${c.user}`],...c.password===void 0?[]:[`masterauth ${ne(c.password)}`],"replica-priority 0",`replicaof ${a} ${_i}`].join(`
     `)}
-    `}var El=require("node:crypto");function Rl(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Wr("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${ne(t.dir)}`,
+    `}var Rl=require("node:crypto");function Al(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Wr("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${ne(t.dir)}`,
     ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${ne(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
     []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${ne(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
     lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function Al(...t){return(0,El.createHash)("sha1").update(t.join("/")).digest("hex")}function ss(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    `}function Ml(...t){return(0,Rl.createHash)("sha1").update(t.join("/")).digest("hex")}function ss(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
     for(let s of(t??"").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=bl(a[0]):(i==="config-epoch"||i==="leader-epo\
-    ch")&&a[0]===e&&(r[i]=bl(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function bl(t){return t!==
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=El(a[0]):(i==="config-epoch"||i==="leader-epo\
+    ch")&&a[0]===e&&(r[i]=El(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function El(t){return t!==
     void 0&&/^\d{1,15}$/.test(t)?Number(t):0}function os({tls:t,bind:e,local:n}){return t?.transition?n:e}function is({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function as(t,e,n){
-    let r=_d(t,n),s=e?.resolver(An(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Qe(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
-    d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Pl=require("node:path");var Ml="relay.json",xl="/drain",Ol="/heartbeat";var Bg=1e3,ds=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,Pl.join)(this.context.settings.runDir,Ml);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(g("error",{},
-    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+Bg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...D(
-    e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Tl(t){return t.podIps?[...new Set(
-    [t.local,...t.podIps])].join(" "):os(t)}function Il({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var _l=require("node:crypto"),Li=require("node:path");function cs(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var Ci="agent:local",Wg="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",Nl="local-password",Ug=3e3,kl=["CLIENT","KILL","TYPE","normal","S\
-    KIPME","yes"];function Cl(t){let e=(0,_l.randomBytes)(24).toString("hex");return G((0,Li.join)(t,Nl),e),`user ${Ci} on #${Xe(e)} ${Wg}`}function Ni(t){return`re\
+    let r=Nd(t,n),s=e?.resolver(An(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Qe(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
+    d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Tl=require("node:path");var xl="relay.json",Ol="/drain",Pl="/heartbeat";var Wg=1e3,ds=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,Tl.join)(this.context.settings.runDir,xl);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(g("error",{},
+    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+Wg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...D(
+    e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Il(t){return t.podIps?[...new Set(
+    [t.local,...t.podIps])].join(" "):os(t)}function kl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var Nl=require("node:crypto"),Li=require("node:path");function cs(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var Ci="agent:local",Ug="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",Cl="local-password",Hg=3e3,_l=["CLIENT","KILL","TYPE","normal","S\
+    KIPME","yes"];function Ll(t){let e=(0,Nl.randomBytes)(24).toString("hex");return G((0,Li.join)(t,Cl),e),`user ${Ci} on #${Xe(e)} ${Ug}`}function Ni(t){return`re\
     plica:epoch-${t}`}var ls=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new fe({...Ie(e,r,"role"),keys:{user:Ci,
-    get used(){return M((0,Li.join)(s,Nl))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
-    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[kl]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Ni(this.lastTerm())];this.send(e.staysMaster?
-    [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),kl]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
+    get used(){return M((0,Li.join)(s,Cl))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
+    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[_l]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Ni(this.lastTerm())];this.send(e.staysMaster?
+    [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),_l]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
     "ONE"]]:c],s)}else{let c=D(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",Ni(e.epoch),"masterauth",c]]:[];this.send([...l,["R\
     EPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=D(r,"replication",s.used),
     a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPLICAOF",this.context.
     plan.me,String(_i)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,Me(i,"replication")]),o=s.length>0?s.map(
     i=>`#${Xe(i)}`):["nopass"];return["ACL","SETUSER",Ni(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Ci,
-    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(cs(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},Ug)}};var us=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
+    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(cs(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},Hg)}};var us=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,Di.readFile)((0,Nt.join)(s.configDir,"redis.conf"),"utf8"),u=rs(s.runDir);X(u);let p=wl({common:[vl(l,s.engine,Sl(r.version)??""),...c].join(`
-    `),busyReplyMs:Kc(o),bind:Tl(s),port:s.redisPort,dir:(0,Nt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?An(s):o.me,authLines:[...a.lines("server",i,Il(s)),Cl(s.runDir)],
+    n),l=await(0,Di.readFile)((0,Nt.join)(s.configDir,"redis.conf"),"utf8"),u=rs(s.runDir);X(u);let p=bl({common:[wl(l,s.engine,vl(r.version)??""),...c].join(`
+    `),busyReplyMs:Xc(o),bind:Il(s),port:s.redisPort,dir:(0,Nt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?An(s):o.me,authLines:[...a.lines("server",i,kl(s)),Ll(s.runDir)],
     login:D(s,"replication",i.used),tls:d?.config});G((0,Nt.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&
     this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
-    accounts:d,tlsStore:c}=this.context,l=(0,Nt.join)(s.dataDir,"sentinel"),u=Rl({common:await(0,Di.readFile)((0,Nt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:os(
+    accounts:d,tlsStore:c}=this.context,l=(0,Nt.join)(s.dataDir,"sentinel"),u=Al({common:await(0,Di.readFile)((0,Nt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:os(
     s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
     authLines:d.lines("sentinel",a),serverLogin:D(s,"sentinel",i.used),sentinelLogin:D(s,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
-    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Q((0,Nt.join)(l,"sentinel.conf"),u),Q(ns(s.dataDir),Hg(o.servers))]),ec(s.runDir),this.sentinel.order(
-    "start",r.token)}};function Hg(t){return t.map((e,n)=>`${n} ${e}
+    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Q((0,Nt.join)(l,"sentinel.conf"),u),Q(ns(s.dataDir),Vg(o.servers))]),tc(s.runDir),this.sentinel.order(
+    "start",r.token)}};function Vg(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Wi=require("node:path");function Zt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:$i(n("\
-    addr")),field:n}})}function $i(t){return t.replace(/:\d+$|[[\]]/g,"")}function Ll({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
+    addr")),field:n}})}function $i(t){return t.replace(/:\d+$|[[\]]/g,"")}function Dl({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
     idle")),isSubscriber:e("flags").includes("P")}}function ps(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
-    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function Dl(t){
-    return Zt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var Fl=require("node:http");var Vg=1e3;function $l(t){let e=AbortSignal.timeout(Vg);return new Promise(n=>{(0,Fl.request)({...t,path:xl,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}var Ul=require("node:fs/promises");var fs=Buffer.from(`*3\r
+    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function Fl(t){
+    return Zt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var $l=require("node:http");var Gg=1e3;function jl(t){let e=AbortSignal.timeout(Gg);return new Promise(n=>{(0,$l.request)({...t,path:Ol,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}var Hl=require("node:fs/promises");var fs=Buffer.from(`*3\r
     $3\r
     SET\r
     $${At.length}\r
     ${At}\r
-    `),Gg=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Hl=Buffer.from(`*2\r
+    `),Yg=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Vl=Buffer.from(`*2\r
     $6\r
     SELECT\r
     `),ms=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),Yg=Buffer.from(`*1\r
+    `),qg=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),qg=Buffer.from(`*2\r
+    `),Kg=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),jl=Buffer.from("#TS:"),Yn=Buffer.from(`\r
-    `),[Kg,Xg,Bl,zg]=[42,36,48,57],Wl=32,Qg=15,ji=2**20,Bi=256,Vl=Buffer.concat([Hl,Buffer.from(`$1\r
+    `),Bl=Buffer.from("#TS:"),Yn=Buffer.from(`\r
+    `),[Xg,zg,Wl,Qg]=[42,36,48,57],Ul=32,Jg=15,ji=2**20,Bi=256,Gl=Buffer.concat([Vl,Buffer.from(`$1\r
     0\r
-    `),ms]);function Gl({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",At,r],["DEL",At],["EXEC"]]}async function en(t,e,n){
+    `),ms]);function Yl({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",At,r],["DEL",At],["EXEC"]]}async function en(t,e,n){
     let{start:r}=e,s=Buffer.alloc(0);for await(let o of He(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
     length}}var tn=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
     return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await en(
     e,{start:n,end:r},fs);for(;s!==void 0&&!this.markAt(await It(e,s,Bi),0);)s=await en(e,{start:s+1,end:r},fs);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
-    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,Ul.open)(
+    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,Hl.open)(
     e,"r");try{let i=Buffer.alloc(ji),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min(ji,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
     0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<ji?e.length:
     e.length-Bi,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
-    0;s&&this.startCommand(e,n,r);let o=s&&Ct(e,n,jl);if(!o&&e[n]!==(s?Kg:Xg))return this.stopAt(n);let i=n+(o?jl.length:1),a=i,d=0;for(let c=e[a]??0;c>=Bl&&c<=zg;c=
-    e[++a]??0)d=10*d+c-Bl;return a===i||a-i>Qg||!Ct(e,a,Yn)?this.stopAt(a):(a+=Yn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
+    0;s&&this.startCommand(e,n,r);let o=s&&Ct(e,n,Bl);if(!o&&e[n]!==(s?Xg:zg))return this.stopAt(n);let i=n+(o?Bl.length:1),a=i,d=0;for(let c=e[a]??0;c>=Wl&&c<=Qg;c=
+    e[++a]??0)d=10*d+c-Wl;return a===i||a-i>Jg||!Ct(e,a,Yn)?this.stopAt(a):(a+=Yn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
     !0,a+d))}endValue(e,n,r){return Ct(e,n,Yn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+Yn.length),n+Yn.length):this.stopAt(n)}stopAt(e){
-    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Ct(e,n,Hl)||Jg(e,n,qg)?this.
-    command="local":Ct(e,n,ms)?this.command="multi":this.command=Ct(e,n,Yg)?"exec":"write"}markAt(e,n){if(!Ct(e,n,fs))return;let r=Gg.exec(e.toString("latin1",n+fs.
+    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Ct(e,n,Vl)||Zg(e,n,Kg)?this.
+    command="local":Ct(e,n,ms)?this.command="multi":this.command=Ct(e,n,qg)?"exec":"write"}markAt(e,n){if(!Ct(e,n,fs))return;let r=Yg.exec(e.toString("latin1",n+fs.
     length,n+Bi));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
     (this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),this.commit(e)}commit(e){this.isInTransaction||(this.mark=this.
-    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Ct(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function Jg(t,e,n){for(let r=0;r<
-    n.length;r++)if(((t[e+r]??0)|Wl)!==((n[r]??0)|Wl))return!1;return!0}var Xl=999,Yl=2500,hs=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Ct(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function Zg(t,e,n){for(let r=0;r<
+    n.length;r++)if(((t[e+r]??0)|Ul)!==((n[r]??0)|Ul))return!1;return!0}var zl=999,ql=2500,hs=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
     n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
-    e,o,["PUBLISH",Tn,this.context.plan.me]),ql(e,n),Kl(e,Xl,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    e,o,["PUBLISH",Tn,this.context.plan.me]),Kl(e,n),Xl(e,zl,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
     r.connectedSince===void 0?r.abort():this.allowWrites(r,()=>this.term?this.spare.push(r):r.abort())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.connectedSince!==
-    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));ql(s,e+Yl),this.allowWrites(s),this.release={link:s,at:r+e+Yl}}takeSpare(){for(let e=this.
+    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));Kl(s,e+ql),this.allowWrites(s),this.release={link:s,at:r+e+ql}}takeSpare(){for(let e=this.
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
     let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new fe(Ie(this.context,this.context.settings.
-    local,"lease"))}allowWrites(e,n,r){Kl(e,this.context.plan.minReplicas,n,r)}};function ql(t,e){t.ask(["WAIT",String(Xl),String(e)],()=>{})}function Kl(t,e,n,r){let s=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var zl=require("node:net"),Zg=1e3,eS=["ECONNREFUSED","ECONNRESET"];function Ql(t,e,n){let r=(0,zl.connect)({host:t,port:e});r.setTimeout(Zg,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(eS.includes(s)?"done":"refused"))}var Zl=require("node:fs"),st=require("node:fs/promises"),rt=require("node:path");var ys=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Vn(this.dataDir);e==="outdated"&&!n&&(0,Zl.existsSync)(r)&&await Le(r,!1);
-    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ve(this.dataDir,e);s?await Q(o,await ll(this.dataDir)):await Le(o,n),this.cached.set(e,n)}},eu="\
-    dump.rdb",Jl="appendonlydir";async function tu(t,e){let n=(0,rt.join)(t,"redis");await(0,st.link)((0,rt.join)(n,eu),(0,rt.join)(n,e)),await le(n)}async function nu(t,e){
-    let n=(0,rt.join)(t,"redis"),r=await(0,st.readdir)(n),s=r.includes(Jl)?(0,rt.join)(n,Jl):n,o=s===n?r.filter(d=>d===eu):await(0,st.readdir)(s);if(o.length===0)return;
+    local,"lease"))}allowWrites(e,n,r){Xl(e,this.context.plan.minReplicas,n,r)}};function Kl(t,e){t.ask(["WAIT",String(zl),String(e)],()=>{})}function Xl(t,e,n,r){let s=[
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var Ql=require("node:net"),eS=1e3,tS=["ECONNREFUSED","ECONNRESET"];function Jl(t,e,n){let r=(0,Ql.connect)({host:t,port:e});r.setTimeout(eS,()=>r.destroy()),r.once(
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(tS.includes(s)?"done":"refused"))}var eu=require("node:fs"),st=require("node:fs/promises"),rt=require("node:path");var ys=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Vn(this.dataDir);e==="outdated"&&!n&&(0,eu.existsSync)(r)&&await Le(r,!1);
+    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ve(this.dataDir,e);s?await Q(o,await ul(this.dataDir)):await Le(o,n),this.cached.set(e,n)}},tu="\
+    dump.rdb",Zl="appendonlydir";async function nu(t,e){let n=(0,rt.join)(t,"redis");await(0,st.link)((0,rt.join)(n,tu),(0,rt.join)(n,e)),await le(n)}async function ru(t,e){
+    let n=(0,rt.join)(t,"redis"),r=await(0,st.readdir)(n),s=r.includes(Zl)?(0,rt.join)(n,Zl):n,o=s===n?r.filter(d=>d===tu):await(0,st.readdir)(s);if(o.length===0)return;
     let i=(0,rt.join)(n,e);await(0,st.mkdir)(i,{recursive:!0});let a=await(0,st.readdir)(i);for(let d of o.filter(c=>!a.includes(c)&&!c.startsWith("temp-")))await(0,st.link)(
-    (0,rt.join)(s,d),(0,rt.join)(i,d));return await le(i),await le(n),i}var qn=1e3,tS=["CONFIG","SET","appendonly","yes","replica-serve-stale-data","yes"],gs=class{constructor(e,n,r,s,o,i,a,d,c,l){this.context=e;this.servers=n;this.
+    (0,rt.join)(s,d),(0,rt.join)(i,d));return await le(i),await le(n),i}var qn=1e3,nS=["CONFIG","SET","appendonly","yes","replica-serve-stale-data","yes"],gs=class{constructor(e,n,r,s,o,i,a,d,c,l){this.context=e;this.servers=n;this.
     sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.lease=new hs(e,i),this.markLink=new fe(Ie(
     e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;markLink;lease;writeQueue=Promise.resolve();unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),"set-fact":({fact:e,holds:n})=>this.
     enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>X((0,Wi.join)(this.context.settings.runDir,"promote"))),"release-h\
     ook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>De((0,Wi.join)(this.context.settings.runDir,
-    "hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(tS)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","repl\
+    "hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(nS)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","repl\
     ica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,n=>this.finish(e.number,n)),"rea\
     d-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
     enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"keep-files":({folder:e})=>this.enqueueWrite("keep-files",()=>this.keepFiles(e)),"drop-clients":()=>this.sendToLocal(
@@ -532,124 +532,124 @@ data:
     mark(e),"ask-votes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.
     sentinels.announce(e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.
     unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async setFact(e,n){
-    e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await tu(this.context.settings.dataDir,e),this.
-    results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await nu(this.context.settings.dataDir,e);n&&this.context.log(g("f\
+    e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await nu(this.context.settings.dataDir,e),this.
+    results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await ru(this.context.settings.dataDir,e);n&&this.context.log(g("f\
     iles-kept",{folder:n}))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,cs(r)),qn)}pause({ms:e,drains:n,number:r}){let{local:s,
-    gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():$l({host:s,port:o}).then(i)}finish(e,n){this.
+    gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():jl({host:s,port:o}).then(i)}finish(e,n){this.
     expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r?.(e,s.sentinelPort)??{
-    host:e};Ql(o,s.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","norm\
-    al"],n=>{if(n.kind==="reply")for(let r of Dl(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},qn)},qn)}mark(e){this.markLink.ask(["PING"],()=>{for(let n of Gl(
+    host:e};Jl(o,s.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","norm\
+    al"],n=>{if(n.kind==="reply")for(let r of Fl(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},qn)},qn)}mark(e){this.markLink.ask(["PING"],()=>{for(let n of Yl(
     e))this.markLink.ask(n,()=>{},qn)},qn)}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(
-    e,r)}}failed(e,n){this.context.log(g("error",{},`volume: ${e}: ${n.message}`))}};var Ju=require("node:fs"),ks=require("node:path");var Ui=require("node:fs"),nn=require("node:fs/promises"),Ss=require("node:path"),Hi=require("node:timers/promises"),ru=require("node:zlib");var Kn="checksums.json",nS=100,rS=6e4,sS=1e3;function Vi(t){return Rn(M((0,Ss.join)(t,Kn)))??{}}async function Gi(t,e,n=0){let r=n;for await(let s of He(t,e))r=
-    (0,ru.crc32)(s,r);return r}async function su(t,e){let n=Vi(t);for(;!e.aborted;){let r=iS(t,e);n=await oS(t,n).catch(()=>n),await Promise.all([r,(0,Hi.setTimeout)(
-    nS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function oS(t,e){let n={},r=!1;for(let o of(await zr(t))?.increments??[]){let i=(0,Ss.join)(t,o),a=e[o]??{size:0,
+    e,r)}}failed(e,n){this.context.log(g("error",{},`volume: ${e}: ${n.message}`))}};var Zu=require("node:fs"),ks=require("node:path");var Ui=require("node:fs"),nn=require("node:fs/promises"),Ss=require("node:path"),Hi=require("node:timers/promises"),su=require("node:zlib");var Kn="checksums.json",rS=100,sS=6e4,oS=1e3;function Vi(t){return Rn(M((0,Ss.join)(t,Kn)))??{}}async function Gi(t,e,n=0){let r=n;for await(let s of He(t,e))r=
+    (0,su.crc32)(s,r);return r}async function ou(t,e){let n=Vi(t);for(;!e.aborted;){let r=aS(t,e);n=await iS(t,n).catch(()=>n),await Promise.all([r,(0,Hi.setTimeout)(
+    rS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function iS(t,e){let n={},r=!1;for(let o of(await zr(t))?.increments??[]){let i=(0,Ss.join)(t,o),a=e[o]??{size:0,
     crc:0},{size:d}=await(0,nn.stat)(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Gi(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,nn.open)((0,Ss.join)(
-    t,Kn),Ui.constants.O_WRONLY|Ui.constants.O_CREAT,432);try{await s.writeFile(lt(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function iS(t,e){
-    let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,rS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,nn.watch)(t,
-    {signal:o,persistent:!1}))if(i!==Kn)break}catch{await(0,Hi.setTimeout)(sS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",
+    t,Kn),Ui.constants.O_WRONLY|Ui.constants.O_CREAT,432);try{await s.writeFile(lt(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function aS(t,e){
+    let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,sS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,nn.watch)(t,
+    {signal:o,persistent:!1}))if(i!==Kn)break}catch{await(0,Hi.setTimeout)(oS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",
     r)}var ke=require("node:fs"),vs=require("node:path");var Xn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,vs.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${iu(`${this.pathPrefix}.waiting`)} ${iu(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=ou(`${this.pathPrefix}.waiting`),this.running=ou(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${au(`${this.pathPrefix}.waiting`)} ${au(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=iu(`${this.pathPrefix}.waiting`),this.running=iu(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,ke.openSync)(`${this.pathPrefix}.orders`,ke.constants.
     O_RDWR|ke.constants.O_NONBLOCK);try{(0,ke.writeSync)(r,`${e} ${n}
     `)}finally{(0,ke.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
     this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,vs.basename)(this.running):void 0;n===this.process.state&&r===this.process.
-    run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ou(t){let[e,n=""]=(M(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function iu(t){let e=(0,ke.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var gu=require("node:crypto"),Su=require("node:http"),vu=require("node:path");var au=["active","standby","demoted","fenced"];function Yi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function du(t,e){
+    run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function iu(t){let[e,n=""]=(M(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}function au(t){let e=(0,ke.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Su=require("node:crypto"),vu=require("node:http"),wu=require("node:path");var du=["active","standby","demoted","fenced"];function Yi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function cu(t,e){
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function Ge(t){let e=t.flatMap(n=>n?.writer??[]);
-    return e.find(n=>e.every(r=>Yi(n,r)>=0))}function cu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function lu(t){let{version:e,role:n,term:r,
+    return e.find(n=>e.every(r=>Yi(n,r)>=0))}function lu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function uu(t){let{version:e,role:n,term:r,
     pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function Lt(t){return t?.pair!==
-    void 0}function aS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function qi(t){return t&&t.role!=="active"&&aS(t)?t.migration?.external:void 0}var rn="/incarnation",Ki="x-signature",zn=8192,ws=["new","receiving","promoting","active"],bs="A restore is replacing the topology's data. If it was interrupted\
+    void 0}function dS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function qi(t){return t&&t.role!=="active"&&dS(t)?t.migration?.external:void 0}var rn="/incarnation",Ki="x-signature",zn=8192,ws=["new","receiving","promoting","active"],bs="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function H(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&Yi(r,s)<=0}var uu="The nonce is stale: another order was accepted, or the agent has restarted.";var fu=require("node:events"),mu=require("node:http");function pu(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var dS=128,Es=5e3,cS=15e3,lS=8192,uS=/^(::ffff:)?127\.|^::1$/;async function hu(t){let e={maxHeaderSize:lS,connectionsCheckingInterval:2*Es},n=(0,mu.createServer)(
-    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=pS(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Qn(s,a)});return pu(n,dS,r=>r.timeout===0),
-    n.headersTimeout=Es,n.requestTimeout=Es,n.timeout=Es,await(0,fu.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function pS({get:t,
-    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(cS),e[r.path]?.(r);if(s==="POST"&&n)return uS.
+    "active"||s!==void 0&&Yi(r,s)<=0}var pu="The nonce is stale: another order was accepted, or the agent has restarted.";var mu=require("node:events"),hu=require("node:http");function fu(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var cS=128,Es=5e3,lS=15e3,uS=8192,pS=/^(::ffff:)?127\.|^::1$/;async function yu(t){let e={maxHeaderSize:uS,connectionsCheckingInterval:2*Es},n=(0,hu.createServer)(
+    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=fS(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Qn(s,a)});return fu(n,cS,r=>r.timeout===0),
+    n.headersTimeout=Es,n.requestTimeout=Es,n.timeout=Es,await(0,mu.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function fS({get:t,
+    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(lS),e[r.path]?.(r);if(s==="POST"&&n)return pS.
     test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
     let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Qn(t,{status:e,body:n,contentType:r}){
     t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function Rs(t){return{status:t===void 0?200:503,body:t??"ok"}}function yu(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    `)}function Rs(t){return{status:t===void 0?200:503,body:t??"ok"}}function gu(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function As(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Ms(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var fS=3e3,mS=1e3;function Dt(t){let e=Xi(t);try{let n=Jo(e);return n&&Au(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
-    k 'A damaged state file'.`)}}async function wu(t,e){let n=Xi(t);await yd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Xi(t){return(0,vu.join)(t,"\
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var mS=3e3,hS=1e3;function Dt(t){let e=Xi(t);try{let n=Jo(e);return n&&Mu(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
+    k 'A damaged state file'.`)}}async function bu(t,e){let n=Xi(t);await gd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Xi(t){return(0,wu.join)(t,"\
     incarnation.json")}var xs=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
     isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=Dt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
-    return(0,gu.randomBytes)(8).toString("hex")}save(e,n){let r=Xi(this.context.settings.dataDir),s=lt(e);this.enqueue(()=>Qo(r,e).then(()=>n(!0),o=>{this.context.log(
-    g("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),mS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
-    let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?rn:`${rn}?after=${n}`,a=AbortSignal.timeout(fS),d=await Ms((0,Su.request)({host:o,
-    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return SS((await Os(d)).value);d.resume()}},ot=/^[\w-]{1,64}$/,hS=/^[\w.:-]{1,253}$/,bu=/^replaced-\w{1,32}\.rdb$/,
-    yS=["loading","complete","failed"],Eu=1e8,gS=2*zn+1024;async function Os(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>gS)throw new Error(
-    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Ru(t){let e=it(t),n={id:K(e,"id",ot),nonce:K(e,"nonce")},r=Jn(e,
+    return(0,Su.randomBytes)(8).toString("hex")}save(e,n){let r=Xi(this.context.settings.dataDir),s=lt(e);this.enqueue(()=>Qo(r,e).then(()=>n(!0),o=>{this.context.log(
+    g("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),hS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
+    let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?rn:`${rn}?after=${n}`,a=AbortSignal.timeout(mS),d=await Ms((0,vu.request)({host:o,
+    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return vS((await Os(d)).value);d.resume()}},ot=/^[\w-]{1,64}$/,yS=/^[\w.:-]{1,253}$/,Eu=/^replaced-\w{1,32}\.rdb$/,
+    gS=["loading","complete","failed"],Ru=1e8,SS=2*zn+1024;async function Os(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>SS)throw new Error(
+    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Au(t){let e=it(t),n={id:K(e,"id",ot),nonce:K(e,"nonce")},r=Jn(e,
     "order",["attach","record","promote","writer","allow-start","restore","replace"]);if(r==="writer")return{...n,order:r,writer:zi(e.writer)};if(r==="allow-start")
-    return{...n,order:r};if(r==="restore")return{...n,order:r,source:K(e,"source"),keys:ce(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:K(e,"file",bu);
-    return{...n,order:r,keys:ce(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,load:Mu(e.load)};if(r==="promote")return{...n,order:r,offset:ce(e,"offset",0)};
-    let s={host:K(e,"host",hS),port:ce(e,"port",1,65535)};return{...n,order:r,...s,source:K(e,"source"),discard:e.discard===!0}}function Au(t){let e=it(t);return{phase:Jn(
-    e,"phase",ws),...e.id!==void 0&&{id:K(e,"id",ot)},...e.load!==void 0&&{load:Mu(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ce(e,"promotedOffset",0)},
-    ...e.promotedIn!==void 0&&{promotedIn:ce(e,"promotedIn",0)},...e.hasReceived===!0&&{hasReceived:!0},...e.writer!==void 0&&{writer:zi(e.writer)}}}function SS(t){
-    return{...Au(t),version:1,nonce:K(it(t),"nonce",ot)}}function Mu(t){let e=it(t);return{source:K(e,"source"),state:Jn(e,"state",yS),...e.problem!==void 0&&{problem:K(
-    e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:K(e,"verifiedIn",ot)},...e.replaces!==void 0&&{replaces:vS(e.replaces)}}}function vS(t){let e=it(t),n=e.dump===
+    return{...n,order:r};if(r==="restore")return{...n,order:r,source:K(e,"source"),keys:ce(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:K(e,"file",Eu);
+    return{...n,order:r,keys:ce(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,load:xu(e.load)};if(r==="promote")return{...n,order:r,offset:ce(e,"offset",0)};
+    let s={host:K(e,"host",yS),port:ce(e,"port",1,65535)};return{...n,order:r,...s,source:K(e,"source"),discard:e.discard===!0}}function Mu(t){let e=it(t);return{phase:Jn(
+    e,"phase",ws),...e.id!==void 0&&{id:K(e,"id",ot)},...e.load!==void 0&&{load:xu(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ce(e,"promotedOffset",0)},
+    ...e.promotedIn!==void 0&&{promotedIn:ce(e,"promotedIn",0)},...e.hasReceived===!0&&{hasReceived:!0},...e.writer!==void 0&&{writer:zi(e.writer)}}}function vS(t){
+    return{...Mu(t),version:1,nonce:K(it(t),"nonce",ot)}}function xu(t){let e=it(t);return{source:K(e,"source"),state:Jn(e,"state",gS),...e.problem!==void 0&&{problem:K(
+    e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:K(e,"verifiedIn",ot)},...e.replaces!==void 0&&{replaces:wS(e.replaces)}}}function wS(t){let e=it(t),n=e.dump===
     void 0?void 0:it(e.dump);return{id:K(e,"id",ot),epoch:ce(e,"epoch",0),...e.keys!==void 0&&{keys:ce(e,"keys",0)},...n&&{dump:{server:ce(n,"server",0),file:K(n,"f\
-    ile",bu)}},...e.writer!==void 0&&{writer:zi(e.writer)},...e.missed!==void 0&&{missed:wS(e.missed)}}}function wS(t){let e=it(t),{servers:n}=e;if(!Array.isArray(n)||
+    ile",Eu)}},...e.writer!==void 0&&{writer:zi(e.writer)},...e.missed!==void 0&&{missed:bS(e.missed)}}}function bS(t){let e=it(t),{servers:n}=e;if(!Array.isArray(n)||
     !n.every(Number.isInteger))throw new Error("'servers' must list ordinals");return{servers:n,epoch:ce(e,"epoch",0)}}function zi(t){let e=it(t);return{version:ce(
-    e,"version",1),role:Jn(e,"role",au),term:ce(e,"term",0,Eu),...e.pair!==void 0&&{pair:K(e,"pair",ot)},...e.migration!==void 0&&{migration:bS(e.migration)},...e.isPending===
+    e,"version",1),role:Jn(e,"role",du),term:ce(e,"term",0,Ru),...e.pair!==void 0&&{pair:K(e,"pair",ot)},...e.migration!==void 0&&{migration:ES(e.migration)},...e.isPending===
     !0&&{isPending:!0},...e.follows!==void 0&&{follows:K(e,"follows",ot)},...e.verifiedIn!==void 0&&{verifiedIn:K(e,"verifiedIn",ot)},...e.syncedAt!==void 0&&{syncedAt:ce(
-    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function bS(t){let e=it(t);return{direction:Jn(e,"direction",["from","to"]),external:K(e,"external"),id:K(e,
-    "id",ot),startTerm:ce(e,"startTerm",0,Eu),...e.origin!==void 0&&{origin:K(e,"origin")}}}function it(t){if(typeof t=="object"&&t!==null)return t;throw new Error(
+    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function ES(t){let e=it(t);return{direction:Jn(e,"direction",["from","to"]),external:K(e,"external"),id:K(e,
+    "id",ot),startTerm:ce(e,"startTerm",0,Ru),...e.origin!==void 0&&{origin:K(e,"origin")}}}function it(t){if(typeof t=="object"&&t!==null)return t;throw new Error(
     "expected a JSON object")}function K(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Jn(t,e,n){
     let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function ce(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];
-    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Tu=require("node:fs"),Ps=require("node:fs/promises"),Zn=require("node:path");var xu=require("node:net");var Ou={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Pu(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Iu=require("node:fs"),Ps=require("node:fs/promises"),Zn=require("node:path");var Ou=require("node:net");var Pu={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Tu(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
     let l=Re(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Re(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(Re(a))??a,like:(a,d)=>a!==void 0&&(0,xu.isIP)(a)===0?o.get(d)??d:d}}function Iu(t,e,n,{canonical:r}=Ou){let s=(0,Zn.join)(t,"sentinel"),{master:o,...i}=ss(M((0,Zn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:ES(o,
-    M(ns(t)),n,r),...i,hadData:(0,Tu.existsSync)(Ve(t,"had-data"))}}function ES(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function ku(t){let e=(0,Zn.join)(t,"sentinel");for(let n of await(0,Ps.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ps.rm)((0,Zn.join)(e,n),{force:!0})}var _u=require("node:path");var Ts=class{path;text;constructor(e){this.path=(0,_u.join)(e,"agent.json"),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var ve=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var Is=require("node:fs"),sn=require("node:fs/promises"),Ft=require("node:path");var Cu=require("node:fs/promises"),Lu=require("node:path");var RS=Buffer.from(`\r
-    $`);async function Du(t,e,n){let r=Vi(t),s=new tn(n),o=[],i;for(let c of e){let l=await AS(s,t,c,r[c]),u=l.end>0?o.find(Nu):void 0;u&&(i??=`${u.name} is truncat\
+    isFormer:a=>i.has(a),canonical:a=>s.get(Re(a))??a,like:(a,d)=>a!==void 0&&(0,Ou.isIP)(a)===0?o.get(d)??d:d}}function ku(t,e,n,{canonical:r}=Pu){let s=(0,Zn.join)(t,"sentinel"),{master:o,...i}=ss(M((0,Zn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:RS(o,
+    M(ns(t)),n,r),...i,hadData:(0,Iu.existsSync)(Ve(t,"had-data"))}}function RS(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function _u(t){let e=(0,Zn.join)(t,"sentinel");for(let n of await(0,Ps.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ps.rm)((0,Zn.join)(e,n),{force:!0})}var Nu=require("node:path");var Qi="agent.json",Ts=class{path;text;constructor(e){this.path=(0,Nu.join)(e,Qi),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var ve=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var Is=require("node:fs"),sn=require("node:fs/promises"),Ft=require("node:path");var Lu=require("node:fs/promises"),Du=require("node:path");var AS=Buffer.from(`\r
+    $`);async function Fu(t,e,n){let r=Vi(t),s=new tn(n),o=[],i;for(let c of e){let l=await MS(s,t,c,r[c]),u=l.end>0?o.find(Cu):void 0;u&&(i??=`${u.name} is truncat\
     ed, although ${c} has later writes`),l.hasGap&&(i??=`${c} is corrupt after byte ${l.readable[0]?.end} of ${l.size}`),l.isAltered&&(i??=`${c} does not match its \
-    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(Nu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function Nu({end:t,
-    size:e,lostBytes:n}){return t<e||n>0}async function AS(t,e,n,r={size:0,crc:0}){let s=(0,Lu.join)(e,n),{size:o}=await(0,Cu.stat)(s),i=await Jr(s),a=[],d=!1,c=0,l=i;
+    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(Cu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function Cu({end:t,
+    size:e,lostBytes:n}){return t<e||n>0}async function MS(t,e,n,r={size:0,crc:0}){let s=(0,Du.join)(e,n),{size:o}=await(0,Lu.stat)(s),i=await Jr(s),a=[],d=!1,c=0,l=i;
     for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});
-    let v={start:y.invalidAt??i,end:i};m===void 0&&await en(s,v,RS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Gi(s,{start:0,end:r.size})===r.crc,
-    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}function Qi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=MS(t),[s,o,i]=["redis-ver","val\
-    key-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function MS(t){
-    let e=new Map;for(let n=9;t[n]===250;){let r=Fu(t,n+1),s=r&&Fu(t,r.end);if(!s)break;e.set(r.text,s.text),n=s.end}return e}function Fu(t,e){let n=t[e];if(n===void 0)
+    let v={start:y.invalidAt??i,end:i};m===void 0&&await en(s,v,AS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Gi(s,{start:0,end:r.size})===r.crc,
+    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}function Ji(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=xS(t),[s,o,i]=["redis-ver","val\
+    key-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function xS(t){
+    let e=new Map;for(let n=9;t[n]===250;){let r=$u(t,n+1),s=r&&$u(t,r.end);if(!s)break;e.set(r.text,s.text),n=s.end}return e}function $u(t,e){let n=t[e];if(n===void 0)
     return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-192];if(!(r===void 0||e+r>=t.length))return{text:String(t.readIntLE(e+1,r)),
-    end:e+1+r}}function $u(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?
-    "Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var xS=80;function OS({engine:t,major:e,minor:n}){return t==="valkey"?11:
-    e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function ju(t,e,n){if(PS(e,n))return;let r=e.writer??"another engine";return`${t}\
+    end:e+1+r}}function ju(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?
+    "Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var OS=80;function PS({engine:t,major:e,minor:n}){return t==="valkey"?11:
+    e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Bu(t,e,n){if(TS(e,n))return;let r=e.writer??"another engine";return`${t}\
      was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the ma\
-    ster`}function PS({magic:t,version:e},n){return t==="REDIS"?e<=OS(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=xS}var re="dump.rdb",TS=255,IS=9;async function er(t){let[e,n]=[(0,Ft.join)(t,"redis",he),(0,Ft.join)(t,"redis",re)],r=(0,Is.existsSync)(n)?{format:"snapshot",path:n}:
+    ster`}function TS({magic:t,version:e},n){return t==="REDIS"?e<=PS(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=OS}var re="dump.rdb",IS=255,kS=9;async function er(t){let[e,n]=[(0,Ft.join)(t,"redis",he),(0,Ft.join)(t,"redis",re)],r=(0,Is.existsSync)(n)?{format:"snapshot",path:n}:
     void 0;return r&&(0,Is.existsSync)(_t(t))?r:((0,Is.existsSync)(e)?await(0,sn.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function $t({
-    format:t,path:e},n,r){if(t==="snapshot"){let l={...zc,offset:Qi(await It(e,0,512))?.offset??0};return{base:e,increments:[],position:l,...await Bu(e,n)}}let s=await cl(
-    e),o=s.base&&(0,Ft.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await Du(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
-    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await Bu(o,n)}}async function Bu(t,e){let n=(0,Ft.basename)(t),{size:r}=await(0,sn.stat)(
-    t);if(r===0)return{fault:`${n} is empty`};let s=Qi(await It(t,0,512));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=$u(e),i=o&&ju(n,
-    s,o);if(i)return{fault:i,foreign:!0};let[a]=await It(t,Math.max(0,r-IS),1);return a===TS?{}:{fault:`${n} is truncated`}}async function on({format:t,path:e}){let n=t===
+    format:t,path:e},n,r){if(t==="snapshot"){let l={...Qc,offset:Ji(await It(e,0,512))?.offset??0};return{base:e,increments:[],position:l,...await Wu(e,n)}}let s=await ll(
+    e),o=s.base&&(0,Ft.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await Fu(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
+    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await Wu(o,n)}}async function Wu(t,e){let n=(0,Ft.basename)(t),{size:r}=await(0,sn.stat)(
+    t);if(r===0)return{fault:`${n} is empty`};let s=Ji(await It(t,0,512));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=ju(e),i=o&&Bu(n,
+    s,o);if(i)return{fault:i,foreign:!0};let[a]=await It(t,Math.max(0,r-kS),1);return a===IS?{}:{fault:`${n} is truncated`}}async function on({format:t,path:e}){let n=t===
     "snapshot"?[""]:(await(0,sn.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await(0,sn.stat)((0,Ft.join)(e,s)).catch(i=>{if(i.
-    code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var Uu=require("node:fs"),Ji=require("node:path");async function Hu(t,e){await qu(t,{position:e,files:await Ku(t)})}function Vu(t,e){return qu(t,{reason:e})}async function Gu(t){(0,Uu.existsSync)(Gn(t))&&await Le(
-    Gn(t),!1)}async function Yu(t,e){let{position:n,files:r,reason:s}=Rn(M(Gn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Ku(t).catch(()=>""))return{whyNoSnapshot:"\
-    the data files have changed since the server stopped"};let{fault:o}=await $t(Xu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the\
-     snapshot"}}function qu(t,e){return Q(Gn(t),lt(e))}async function Ku(t){let e=await on({format:"append-only",path:(0,Ji.join)(t,"redis",he)});return`${await on(
-    Xu(t))} ${e}`}function Xu(t){return{format:"snapshot",path:(0,Ji.join)(t,"redis",re)}}var kS=65536,_S=/^temp-.*\.(rdb|aof|manifest)$/,NS=8*2**20,Zi=`${he}.salvaged`,zu=`${re}.superseded`,tr="appendonly.aof.1.base.rdb",nr="appendonly.aof.1.incr.ao\
+    code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var Hu=require("node:fs"),Zi=require("node:path");async function Vu(t,e){await Ku(t,{position:e,files:await Xu(t)})}function Gu(t,e){return Ku(t,{reason:e})}async function Yu(t){(0,Hu.existsSync)(Gn(t))&&await Le(
+    Gn(t),!1)}async function qu(t,e){let{position:n,files:r,reason:s}=Rn(M(Gn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Xu(t).catch(()=>""))return{whyNoSnapshot:"\
+    the data files have changed since the server stopped"};let{fault:o}=await $t(zu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the\
+     snapshot"}}function Ku(t,e){return Q(Gn(t),lt(e))}async function Xu(t){let e=await on({format:"append-only",path:(0,Zi.join)(t,"redis",he)});return`${await on(
+    zu(t))} ${e}`}function zu(t){return{format:"snapshot",path:(0,Zi.join)(t,"redis",re)}}var _S=65536,NS=/^temp-.*\.(rdb|aof|manifest)$/,CS=8*2**20,ea=`${he}.salvaged`,Qu=`${re}.superseded`,tr="appendonly.aof.1.base.rdb",nr="appendonly.aof.1.incr.ao\
     f",jt=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,U.join)(e,"redis"),this.aofDir=(0,U.join)(this.
-    dir,he)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await ea(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
+    dir,he)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await ta(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
     ...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||s.base===(0,U.join)(
-    this.dir,re))return o;let d=s.base&&!i?(await(0,I.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=NS||void 0;return{...o,data:{...o.data,isLarge:c,
-    ...await Yu(this.dataDir,e)}}}async read(e,n,r){let s=(0,U.join)(this.aofDir,nt);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
-    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Gu(this.dataDir);let r=(0,U.join)(this.dir,Zi),s=(0,ve.existsSync)(r),o=await er(this.dataDir);
+    this.dir,re))return o;let d=s.base&&!i?(await(0,I.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=CS||void 0;return{...o,data:{...o.data,isLarge:c,
+    ...await qu(this.dataDir,e)}}}async read(e,n,r){let s=(0,U.join)(this.aofDir,nt);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
+    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Yu(this.dataDir);let r=(0,U.join)(this.dir,ea),s=(0,ve.existsSync)(r),o=await er(this.dataDir);
     o?.format!=="append-only"&&await(0,I.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await on(o)===this.inspected,a=e.there&&e.fault===void 0;
     o&&(s||i)?await this.setAside(o,e.there):o?.format==="snapshot"&&!this.snapshots&&a&&await this.convertSnapshot(o.path),s&&(await(0,I.rename)(r,this.aofDir),await le(
     this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,ve.existsSync)(this.aofDir),c=_t(this.dataDir);(0,ve.existsSync)(c)===d&&await Le(
     c,!d);let l=(0,U.join)(this.dir,re);return n&&!s?((n==="nothing"||!e.snapshot)&&await(0,I.rm)(l,{force:!0}),["appendonly no","replica-serve-stale-data no"]):this.
-    isConverting?((0,ve.existsSync)(l)&&await(0,I.rename)(l,(0,U.join)(this.dir,zu)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,ve.existsSync)(
+    isConverting?((0,ve.existsSync)(l)&&await(0,I.rename)(l,(0,U.join)(this.dir,Qu)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,ve.existsSync)(
     _t(this.dataDir))&&(0,ve.existsSync)(this.aofDir)}get hasSnapshot(){return(0,ve.existsSync)((0,U.join)(this.dir,re))}async finishConversion(){await le(this.dir),
-    await Le(_t(this.dataDir),!0);for(let e of[he,zu])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:he,to:re}))}damagedSource(){
+    await Le(_t(this.dataDir),!0);for(let e of[he,Qu])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:he,to:re}))}damagedSource(){
     return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,U.join)(this.dir,`${re}.damaged`)}].find(({path:n})=>(0,ve.existsSync)(n))}async restoreSetAside(){
     let e=this.damagedSource();if(!e||!(0,ve.existsSync)(Ve(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,I.rm)(this.aofDir,
-    {recursive:!0,force:!0}),await(0,I.rename)(e.path,n),await le(this.dir),n}stageSalvaged(e){return this.createAtomically((0,U.join)(this.dir,Zi),e)}async check(e,n,r){
+    {recursive:!0,force:!0}),await(0,I.rename)(e.path,n),await le(this.dir),n}stageSalvaged(e){return this.createAtomically((0,U.join)(this.dir,ea),e)}async check(e,n,r){
     let s=(0,ve.existsSync)(Ve(this.dataDir,"incomplete")),o=this.persistent?await er(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Wn,...await this.checkSetAside(
     r)},fingerprint:""};let i=await on(o),a=await $t(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
      of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(Ve(this.dataDir,"outdated")):void 0,f=Jt(a.base&&(0,U.basename)(a.base))>
@@ -665,59 +665,59 @@ data:
     await Q((0,U.join)(n,nr),""),await Q((0,U.join)(n,nt),Qr({base:tr,increments:[nr]}))}),await(0,I.rm)(e),this.log(g("data-converted",{from:re,to:he}))}async createAtomically(e,n){
     let r=(0,U.join)(this.dir,`temp-${process.pid}.aof`);try{await(0,I.mkdir)(r,{mode:448}),await n(r),await(0,I.rm)(e,{recursive:!0,force:!0}),await(0,I.rename)(r,
     e),await le(this.dir)}finally{await(0,I.rm)(r,{recursive:!0,force:!0})}}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await(0,I.readdir)(
-    n).catch(()=>[])){let s=r===Zi||!this.persistent&&n===this.dir&&r===re;if(!_S.test(r)&&!s)continue;let o=(0,U.join)(n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(
-    o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function ea(t){let e=(0,U.join)(t,".ro\
-    om");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(kS))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
+    n).catch(()=>[])){let s=r===ea||!this.persistent&&n===this.dir&&r===re;if(!NS.test(r)&&!s)continue;let o=(0,U.join)(n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(
+    o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function ta(t){let e=(0,U.join)(t,".ro\
+    om");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(_S))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
     tten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`)}finally{await(0,I.rm)(
-    e,{force:!0}).catch(()=>{})}}var CS=5e3,Qu="start",Zu=128,LS=[4,6,7,8,11].map(t=>Zu+t),_s=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
+    e,{force:!0}).catch(()=>{})}}var LS=5e3,Ju="start",ep=128,DS=[4,6,7,8,11].map(t=>ep+t),_s=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
     s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new jt(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Xn(d,"redis",a.now(),c=>this.prepareServer(
     c),o),this.sentinel=new Xn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Ts(d),this.saved=this.
     stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Wn};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:su(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Dt(this.context.
+    this.recorder={stop:s,done:ou(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Dt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(Qu);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(Ju);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;X((0,ks.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
     recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){X((0,ks.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before \
-    it was ready. See the log of the redis container`;this.waiting.set(Qu,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
+    it was ready. See the log of the redis container`;this.waiting.set(Ju,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
     let o=this.failedToLoad(s);o!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:
     {status:i},d=Dt(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),
     c.fault!==void 0&&r(g("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||
-    n.loaded?void 0:e.status>0&&e.status<Zu||LS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,Ju.existsSync)(rs(this.context.
+    n.loaded?void 0:e.status>0&&e.status<ep||DS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,Zu.existsSync)(rs(this.context.
     settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=e?.data.there?await this.volume.restoreSetAside():
     void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={blameless:!0,
     failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.retryUntilSuccess(
-    "sentinel",async()=>{await ea((0,ks.join)(e,"sentinel")),await ku(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Rr(n,{delayMs:CS,
-    onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return Iu(e.dataDir,
-    e.masterName,n.servers,r)}};var tp=1e4,DS=1e3,FS=2,$S=10,jS=5,BS=5e3;function na(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function np(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return WS(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?sp(i,s,r.value,"a new password"):r.value===o?US(t,i,o,n):HS(t,i,n)}function WS(t,e){if(t.ignored===e)return op(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function US(t,e,n,r){
-    let{orders:s,log:o,memory:i}=rp(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    "sentinel",async()=>{await ta((0,ks.join)(e,"sentinel")),await _u(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Rr(n,{delayMs:LS,
+    onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return ku(e.dataDir,
+    e.masterName,n.servers,r)}};var np=1e4,FS=1e3,$S=2,jS=10,BS=5,WS=5e3;function ra(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function rp(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return US(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?op(i,s,r.value,"a new password"):r.value===o?HS(t,i,o,n):VS(t,i,n)}function US(t,e){if(t.ignored===e)return ip(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function HS(t,e,n,r){
+    let{orders:s,log:o,memory:i}=sp(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return ep(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+tp)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=FS*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:ep(t,f,n,o,"all members accept the new password")}function HS(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:rp(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?op(o.memory,"the Secret was changed back"):{...o,...ta(t)}:VS(t,o,n)}function VS(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%$S===
-    jS)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...ta(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=BS;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*DS>a+tp,v=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:ta(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
-    function ta({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function rp(t,e,n){
+    return tp(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+np)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=$S*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:tp(t,f,n,o,"all members accept the new password")}function VS(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:sp(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?ip(o.memory,"the Secret was changed back"):{...o,...na(t)}:GS(t,o,n)}function GS(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%jS===
+    BS)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...na(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=WS;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*FS>a+np,v=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:na(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
+    function na({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function sp(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function ep(t,e,n,r,s){return{...sp(e,n,t.used,s),log:r}}function sp({surveyedAt:t},e,n,r){return{memory:{...na(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function op(t,e){return{memory:t,orders:[],why:e}}var GS=1e3,YS=4,Ns=class{constructor(e,n=np){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=na();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new B(
-    GS);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
-    {ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<YS;u++){let{used:p,accepted:f}=n.active,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,
+    log:s,memory:{...o,isLogged:!0}}}function tp(t,e,n,r,s){return{...op(e,n,t.used,s),log:r}}function op({surveyedAt:t},e,n,r){return{memory:{...ra(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function ip(t,e){return{memory:t,orders:[],why:e}}var YS=1e3,qS=4,Ns=class{constructor(e,n=rp){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ra();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new B(
+    YS);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
+    {ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<qS;u++){let{used:p,accepted:f}=n.active,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,
     survey:s},{memory:y,orders:v,log:S=[],why:E,isStable:w}=this.decide(m,this.memory,l),P=this.memory;this.memory=y,this.status={state:w?"stable":"rotating",text:E};
     for(let j of S)n.log(j);let V=v.find(j=>j.do==="activate");if(!V){for(let j of v)this.execute(j);return}if(!n.activate(V.used,V.accepted)){this.memory=P;return}
     this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
@@ -726,7 +726,7 @@ data:
     now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent",
     "refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
     {masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
-    seesDown:!1})})}};var Cs=1e3;function ip({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    seesDown:!1})})}};var Cs=1e3;function ap({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
     "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Ls=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
     n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new Ns(this);get of(){return{all:"the topology",servers:"\
     the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
@@ -745,8 +745,8 @@ data:
     o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...D(s,"ag\
     ent",r)};return(await Ze(i,["PING"],Cs,Se)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.
     context.settings,s=async(i,a)=>{let d=await n.replyTo(["SENTINEL",i,r],Cs);return a(d??null).flatMap(c=>c.flags)},o=[s("MASTER",i=>[$e(i).master]),s("REPLICAS",
-    Xt),s("SENTINELS",Nr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},qS=1e3,Ds=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=
-    r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new B(qS);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
+    Xt),s("SENTINELS",Nr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},KS=1e3,Ds=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=
+    r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new B(KS);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
     return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of this.parts())this.
     apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",
     text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.
@@ -756,42 +756,42 @@ data:
     hashesOf(e).length===0?"the user cannot log in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){
     let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:[],...n?["sentinel"]:[]]}apply(e){let{plan:n}=this.context,r=e==="server"?this.transport.
     servers.link(n.me):this.transport.sentinels.link(n.nearest);for(let s of this.pending[e]){let o=this.accounts.userPasswordCommand(s);r?.ask(o,({kind:i})=>{i==="\
-    reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].delete(s)},Cs)}}};var dp=require("node:crypto"),an=require("node:fs"),cp=require("node:fs/promises"),$s=require("node:path"),js=require("node:zlib");var Fs=512,rr=8,dn=class{path;file;constructor(e){this.path=(0,$s.join)(e,"epoch")}read(){try{let e=(0,an.readFileSync)(this.path),n=e.subarray(rr,Fs);return ap(
+    reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].delete(s)},Cs)}}};var cp=require("node:crypto"),an=require("node:fs"),lp=require("node:fs/promises"),$s=require("node:path"),js=require("node:zlib");var Fs=512,rr=8,dn=class{path;file;constructor(e){this.path=(0,$s.join)(e,"epoch")}read(){try{let e=(0,an.readFileSync)(this.path),n=e.subarray(rr,Fs);return dp(
     n).equals(e.subarray(0,rr))?JSON.parse((0,js.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
     `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,js.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
-    r=Buffer.alloc(Fs);if(n.copy(r,rr)<n.length)throw new Error("the record exceeds one sector");ap(r.subarray(rr)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
-    file.write(r,0,Fs,0);if(s<Fs)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,cp.open)(this.path,an.constants.O_WRONLY|
-    an.constants.O_CREAT|an.constants.O_DSYNC,432);try{return await le((0,$s.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function ap(t){return(0,dp.createHash)(
-    "sha256").update(t).digest().subarray(0,rr)}var Ws=require("node:fs/promises"),ra=require("node:path");var KS=1e3,lp=2**20,XS=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,up="the server was killed before it had saved a snapshot. If that happens in every up\
+    r=Buffer.alloc(Fs);if(n.copy(r,rr)<n.length)throw new Error("the record exceeds one sector");dp(r.subarray(rr)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
+    file.write(r,0,Fs,0);if(s<Fs)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,lp.open)(this.path,an.constants.O_WRONLY|
+    an.constants.O_CREAT|an.constants.O_DSYNC,432);try{return await le((0,$s.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function dp(t){return(0,cp.createHash)(
+    "sha256").update(t).digest().subarray(0,rr)}var Ws=require("node:fs/promises"),sa=require("node:path");var XS=1e3,up=2**20,zS=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,pp="the server was killed before it had saved a snapshot. If that happens in every up\
     date, raise pod.terminationGracePeriod",Bs=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){
     let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
-    r(g("snapshot-skipped",{},o)),await Vu(n.dataDir,o??up)}async finish(){let{settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(
-    this.requested.token))return n(g("snapshot-skipped",{},up));await Hu(e.dataDir,this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.
-    send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Fe(n)}`;if(this.context.settings.engine==="redis"&&XS.
-    test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=Ae(String(n.reply)),s=(0,ra.join)(this.context.settings.
-    dataDir,"redis");await(0,Ws.rm)((0,ra.join)(s,re),{force:!0});let{bavail:o,bsize:i}=await(0,Ws.statfs)(s),[a,d]=[Number(r.get("used_memory"))/lp,o*i/lp];if(d<a)
+    r(g("snapshot-skipped",{},o)),await Gu(n.dataDir,o??pp)}async finish(){let{settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(
+    this.requested.token))return n(g("snapshot-skipped",{},pp));await Vu(e.dataDir,this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.
+    send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Fe(n)}`;if(this.context.settings.engine==="redis"&&zS.
+    test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=Ae(String(n.reply)),s=(0,sa.join)(this.context.settings.
+    dataDir,"redis");await(0,Ws.rm)((0,sa.join)(s,re),{force:!0});let{bavail:o,bsize:i}=await(0,Ws.statfs)(s),[a,d]=[Number(r.get("used_memory"))/up,o*i/up];if(d<a)
     return`a snapshot needs up to ${Math.ceil(a)} MiB, but the volume has ${Math.floor(d)} MiB free. Enlarge the volume`;let c=await this.send(["CONFIG","SET","shut\
     down-on-sigterm","save"]);if(c.kind!=="reply")return`CONFIG SET failed: ${Fe(c)}`;let l={replicationId:r.get("master_replid")??"",offset:Number(r.get("master_re\
-    pl_offset"))};this.requested={token:e,position:l}}send(e){let n=this.servers.link(this.context.plan.me);return new Promise(r=>n?n.ask(e,r,KS):r({kind:"silent",afterMs:0}))}};var pp=6380,fp=6381;var mp=1e3,hp=2e3,zS=0,QS="none",Us=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(zS,QS,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
-    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},hp)}}setDownAfter(e){let{
-    settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},mp)}reconnect(){let{settings:e,
+    pl_offset"))};this.requested={token:e,position:l}}send(e){let n=this.servers.link(this.context.plan.me);return new Promise(r=>n?n.ask(e,r,XS):r({kind:"silent",afterMs:0}))}};var fp=6380,mp=6381;var hp=1e3,yp=2e3,QS=0,JS="none",Us=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(QS,JS,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},yp)}}setDownAfter(e){let{
+    settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},hp)}reconnect(){let{settings:e,
     plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>D(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","\
-    SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},mp)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
+    SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},hp)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
     sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=u=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(u),String(e),n],f=m=>{let[,y,v]=m.
-    kind==="reply"&&J(m.reply)?m.reply:[];if(y==="*"&&u===pp)return l(s.redisPort);let S=this.seen.get(a);S&&typeof y=="string"&&(S.vote={order:r,leader:y,epoch:Number(
-    v)}),i()};this.send(a,p,f,hp)};l(this.sentinels.reportedBy(a).port||s.redisPort)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,
+    kind==="reply"&&J(m.reply)?m.reply:[];if(y==="*"&&u===fp)return l(s.redisPort);let S=this.seen.get(a);S&&typeof y=="string"&&(S.vote={order:r,leader:y,epoch:Number(
+    v)}),i()};this.send(a,p,f,yp)};l(this.sentinels.reportedBy(a).port||s.redisPort)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,
     plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],
-    s],c,a.like(d,r),l,s].join(",")}};var Ys=require("node:fs"),ar=require("node:fs/promises"),ir=require("node:path");var Hs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function yp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    s],c,a.like(d,r),l,s].join(",")}};var Ys=require("node:fs"),ar=require("node:fs/promises"),ir=require("node:path");var Hs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function gp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function _e(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
-     ${e[n]}`}function sa(t){return`${Math.round(t*100)}%`}function oa({usedMemory:t,maxmemory:e}){return e===0?_e(t):`${_e(t)} of ${_e(e)} (${sa(t/e)})`}var ia=900,aa=1e3,gp=60,wp=.9,JS=.15,ZS=.05,ev=4*2**20,tv=14,nv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
+     ${e[n]}`}function oa(t){return`${Math.round(t*100)}%`}function ia({usedMemory:t,maxmemory:e}){return e===0?_e(t):`${_e(t)} of ${_e(e)} (${oa(t/e)})`}var aa=900,da=1e3,Sp=60,bp=.9,ZS=.15,ev=.05,tv=4*2**20,nv=14,rv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
     lumeFilling","AppendOnlyFails","SnapshotsFail"],summary:"has a full volume",description:"The volume of a server is full. The server rejects writes with MISCONF,\
-     or exits.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=ev?void 0:{reason:"NoSpace",message:`The volume is\
+     or exits.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=tv?void 0:{reason:"NoSpace",message:`The volume is\
      full: ${_e(t.available)} of ${_e(t.size)} are free.`}}},MemoryFull:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["MemoryNearLimit"],
     summary:"rejects writes, because its memory is full",description:"The master has reached maxmemory, and rejects writes with OOM.",fix:"Raise `memory`, delete ke\
     ys, or allow eviction with `maxmemoryPolicy`. For details, run cdkrs diagnose",evaluate({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.
-    secondsSince;if(!(n<gp&&Sp(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${oa(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
-    .`;return r>=gp?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
+    secondsSince;if(!(n<Sp&&vp(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${ia(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
+    .`;return r>=Sp?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
     me clients find no master.`}}},ClientLimitReached:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["ClientsNearLimit","ClientsDisconne\
     cted","ConnectionFails"],summary:"rejects new connections, because it has reached maxclients",description:"A server has reached maxclients. New clients, replica\
     s and Sentinels cannot connect.",fix:"Restart the application that leaks connections, or shrink its pool.",evaluate({master:t,workload:e}){let n=t?.refusal?.reason===
@@ -818,58 +818,58 @@ data:
     .`}}},ClientsDisconnected:{severity:"warning",finding:"error",forSeconds:0,summary:"has disconnected or rejected clients",description:"A server reached one of i\
     ts limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.",fix:"Repai\
     r the client, or raise `memory` to get higher limits. For details, run cdkrs diagnose",evaluate({workload:t}){let e=o=>t?.secondsSince[o]??1/0,n=Hs.reduce((o,i)=>e(
-    i)<e(o)?i:o);if(e(n)>ia)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{
+    i)<e(o)?i:o);if(e(n)>aa)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{
     reason:n,message:s}}},MemoryLimitLowered:{severity:"critical",finding:"error",forSeconds:60,summary:"has a server with a lower memory limit than it was configur\
     ed for",description:"The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so i\
     t is OOM-killed when it grows past the new one.",fix:"Stop autoscalers from changing the pod's memory limit, then run kubectl delete pod POD",evaluate({memoryLimit:t}){
     return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${_e(t.planned)} to ${_e(t.limit)}, so the next fork may be OOM-killed.`}:void 0}},
     SettingNotRestored:{severity:"warning",finding:"error",forSeconds:60,summary:"runs with a safety-related setting that differs from the topology's",description:"\
-    A setting that a guarantee depends on was changed, and the agent has not restored it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${Rd}/keep-settings\
-    ')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return vp(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},
+    A setting that a guarantee depends on was changed, and the agent has not restored it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${Ad}/keep-settings\
+    ')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return wp(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},
     ClockSkew:{severity:"warning",finding:"error",forSeconds:600,summary:"runs on a node whose clock is off",description:"The clock of a server differs from those o\
     f the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.",fix:"Enable NTP on the pod's node\
-    . Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){if(Math.abs(t)<aa)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behin\
+    . Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){if(Math.abs(t)<da)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behin\
     d","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}}},CertificateExpiring:{severity:"warning",finding:"\
     error",forSeconds:300,requires:"tls",summary:"has a certificate that expires within two weeks",description:"The certificate in use expires within two weeks and \
     has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){
-    if(!t||t.days>=tv)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`T\
+    if(!t||t.days>=nv)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`T\
     he certificate expires in ${t.days} days, on ${e}.`}}},CertificateIgnored:{severity:"warning",finding:"error",forSeconds:300,requires:"tls",summary:"has rejecte\
     d its mounted certificate",description:"The certificate in the Secret is not valid, so the previous one stays in use until it expires. The agent logs the reason\
     .",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not\
      replaced, because the new one in the Secret is invalid: ${t.ignored}.`}}},MemoryNearLimit:{severity:"warning",finding:"warning",forSeconds:600,requires:"keepsK\
     eys",summary:"uses more than 90 % of maxmemory",description:"A server uses more than 90 % of maxmemory, and has no keys that it may evict. At the limit it rejec\
-    ts writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({workload:t}){if(!(!t||t.canEvict||!Sp(t)))return{reason:"\
-    NearlyFull",message:`The server uses ${oa(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"warning",finding:"warning",forSeconds:300,summary:"uses mor\
+    ts writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({workload:t}){if(!(!t||t.canEvict||!vp(t)))return{reason:"\
+    NearlyFull",message:`The server uses ${ia(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"warning",finding:"warning",forSeconds:300,summary:"uses mor\
     e than 90 % of maxclients",description:"A server uses more than 90 % of maxclients. At the limit it rejects new connections.",fix:"Shrink the pool of the applic\
-    ation with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=wp*t.maxClients))return{reason:"NearlyFull",message:`${t.
+    ation with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=bp*t.maxClients))return{reason:"NearlyFull",message:`${t.
     clients} of ${t.maxClients} connections are open.`}}},VolumeFilling:{severity:"warning",finding:"warning",forSeconds:900,requires:"hasVolumes",summary:"has less\
      than 15 % of its volume left",description:"Less than 15 % of a server\u2019s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite \
-    needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=JS*t.size?void 0:{
-    reason:"NearlyFull",message:`Only ${sa(t.available/t.size)} of the volume (${_e(t.size)}) is free.`}}},OldDataKept:{severity:"warning",finding:"warning",forSeconds:1800,
+    needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=ZS*t.size?void 0:{
+    reason:"NearlyFull",message:`Only ${oa(t.available/t.size)} of the volume (${_e(t.size)}) is free.`}}},OldDataKept:{severity:"warning",finding:"warning",forSeconds:1800,
     requires:"hasVolumes",summary:"keeps copies of old data that use more than 5 % of its volume",description:"A restore, a follow, a forced promotion or a repair h\
     as left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one.",fix:"Download the copies that you still n\
-    eed, then delete them: see docs/runbooks.md#redissentinelolddatakept",evaluate({volume:t}){if(!t?.kept||t.kept.bytes<=ZS*t.size)return;let{names:e,bytes:n}=t.kept;
-    return{reason:"Kept",message:`Copies of old data use ${_e(n)} of ${_e(t.size)} in ${Ed}/redis: ${e.join(", ")}.`}}},SettingChanged:{severity:"warning",finding:"\
+    eed, then delete them: see docs/runbooks.md#redissentinelolddatakept",evaluate({volume:t}){if(!t?.kept||t.kept.bytes<=ev*t.size)return;let{names:e,bytes:n}=t.kept;
+    return{reason:"Kept",message:`Copies of old data use ${_e(n)} of ${_e(t.size)} in ${Rd}/redis: ${e.join(", ")}.`}}},SettingChanged:{severity:"warning",finding:"\
     warning",forSeconds:0,summary:"had a safety-related setting changed by a client",description:"A client changed a setting that a guarantee depends on. The agent \
     restores such settings, and logs their names and values.",fix:"Change settings in the topology instead, and restrict applications with `auth.users`.",evaluate({
-    settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return vp(e,n=>`A client set ${n}. The agent has undone that.`)}}},da=Object.entries(nv);function Vs(t){
-    return da.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function Sp({usedMemory:t,maxmemory:e}){return e>0&&t>wp*e}function vp(t,e){if(t.
+    settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return wp(e,n=>`A client set ${n}. The agent has undone that.`)}}},ca=Object.entries(rv);function Vs(t){
+    return ca.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function vp({usedMemory:t,maxmemory:e}){return e>0&&t>bp*e}function wp(t,e){if(t.
     length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(
-    ", and "))}}var rv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
-    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},bp="\
-    down-after-milliseconds";function Ep(t,e){let n=new Map(Object.entries(rv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
-    return qt(e)&&n.delete("min-replicas-to-write"),n}function Rp(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function sr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Ap=5e3,or=2e3,sv="keep-settings",Gs=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ys.readFileSync)((0,ir.join)(
-    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Ep(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Rp(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new B(
-    Ap);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?ia*1e3:2*Ap;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    ", and "))}}var sv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Ep="\
+    down-after-milliseconds";function Rp(t,e){let n=new Map(Object.entries(sv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
+    return qt(e)&&n.delete("min-replicas-to-write"),n}function Ap(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function sr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Mp=5e3,or=2e3,ov="keep-settings",Gs=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ys.readFileSync)((0,ir.join)(
+    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Rp(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Ap(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new B(
+    Mp);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?aa*1e3:2*Mp;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(g("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
     if(!this.expectedServer||e?.connectedSince===void 0)return;let n=[...this.expectedServer.keys()].filter(i=>i!=="appendonly"||!this.host.overridesAof()),r=await e.
     request(["CONFIG","GET",...n],or);if(r.kind!=="reply")return;let s=sr(this.expectedServer,ft(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i===
     "replica-read-only");o&&this.changes.get(o.setting)?.isRestored&&this.host.wasWritable()}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.
     sentinels.link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([r.request(["SENTINEL",
     "MASTER",n.masterName],or),r.request(["SENTINEL","DEBUG"],or)]);if(i.kind==="reply"){let c=sr(ft(n.sentinelDebug),ft(i.reply));await this.restore(r,["SENTINEL",
-    "DEBUG"],c)}if(o.kind==="reply"){let c=ft(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let u of l?sr(new Map([[bp,String(s)]]),c):[])await this.handle(u,
+    "DEBUG"],c)}if(o.kind==="reply"){let c=ft(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let u of l?sr(new Map([[Ep,String(s)]]),c):[])await this.handle(u,
     async()=>(this.host.restoreDownAfter(),!0));await this.restore(r,["SENTINEL","SET",n.masterName],sr(this.expectedSentinel,c)),c.get("flags")?.includes("s_down")&&
     await this.checkSentinelPassword(r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"\
     monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,ar.readFile)(
@@ -882,218 +882,218 @@ data:
     ${d.join(`
     `)}
     `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await e.request([...n,s.setting,s.expected],or)).kind==="reply";await this.
-    handle(s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,Ys.existsSync)((0,ir.join)(r.runDir,sv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
-    seenAt:s.now()}),this.host.log(g(o?"setting-restored":"setting-not-restored",e))}};var ov=2e3,Mp=2e3,qs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new B(
-    ov);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}advance(){let{context:e,volume:n}=this,r=this.
-    servers.link(e.plan.me);n.hasSnapshot?r?.ask(["CONFIG","SET","appendonly","no"],s=>{s.kind==="reply"&&this.enqueue(()=>n.finishConversion())},Mp):r?.ask(["BGSAV\
-    E"],()=>{},Mp)}};var xp=1e4,iv=3e4,av=3e4,dv=6e4;function Op(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
-    why:l});if(i!==void 0&&n-i<dv)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
+    handle(s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,Ys.existsSync)((0,ir.join)(r.runDir,ov))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
+    seenAt:s.now()}),this.host.log(g(o?"setting-restored":"setting-not-restored",e))}};var iv=2e3,xp=2e3,qs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new B(
+    iv);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}advance(){let{context:e,volume:n}=this,r=this.
+    servers.link(e.plan.me);n.hasSnapshot?r?.ask(["CONFIG","SET","appendonly","no"],s=>{s.kind==="reply"&&this.enqueue(()=>n.finishConversion())},xp):r?.ask(["BGSAV\
+    E"],()=>{},xp)}};var Op=1e4,av=3e4,dv=3e4,cv=6e4;function Pp(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
+    why:l});if(i!==void 0&&n-i<cv)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!o.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(l=>l.every(u=>u==="sentinel"||u===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<iv+r*av?a("the local Sentinel has a stale master_down vote, and\
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<av+r*dv?a("the local Sentinel has a stale master_down vote, and\
      restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[g("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
-    starting"}}var Ks=class{constructor(e,n=Op){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new B(xp);tick(e){return this.schedule.startIfDue(
+    starting"}}var Ks=class{constructor(e,n=Pp){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new B(Op);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
     r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
-    killSentinel()})}};var cv=1e3,Xs=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new Ks(
+    killSentinel()})}};var lv=1e3,Xs=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new Ks(
     this);get why(){return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest);if(!s)return;let o=i=>s.
-    replyTo(["SENTINEL",i,r.masterName],cv);Promise.all([o("MASTER"),o("SENTINELS")]).then(([i=null,a=null])=>{let d=$e(i).master.flags.join(",")==="master";e({seesMasterUp:d,
-    others:Nr(a).map(({flags:c})=>c)})})}};var Tp=require("node:fs"),Ip=require("node:http");var Pp=1e3,lv=1e3,uv="/-/reload";function kp({exporter:t},e){t&&!(0,Tp.existsSync)(t.passwordsFile)&&_p(t.passwordsFile,"{}",e)}var zs=class{constructor(e,n,r,s){
+    replyTo(["SENTINEL",i,r.masterName],lv);Promise.all([o("MASTER"),o("SENTINELS")]).then(([i=null,a=null])=>{let d=$e(i).master.flags.join(",")==="master";e({seesMasterUp:d,
+    others:Nr(a).map(({flags:c})=>c)})})}};var Ip=require("node:fs"),kp=require("node:http");var Tp=1e3,uv=1e3,pv="/-/reload";function _p({exporter:t},e){t&&!(0,Ip.existsSync)(t.passwordsFile)&&Np(t.passwordsFile,"{}",e)}var zs=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Pp&&(this.triedAt=e,s&&_p(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Pp:1/0}fileContent(){let{
+    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Tp&&(this.triedAt=e,s&&Np(
+    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Tp:1/0}fileContent(){let{
     local:e,redisPort:n,sentinelPort:r}=this.settings,s=Qe(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
     o).flatMap(([a,d])=>{let{user:c,password:l}=D(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
     Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
-    !1)},s=(0,Ip.get)({host:this.settings.local,port:e,path:uv,timeout:lv,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
-    s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function _p(t,e,n){try{return G(t,e),!0}catch{return n(g("error",{},`volume: ${t} cannot be written, \
-    so the exporter keeps using the previous passwords`)),!1}}var Np=50,Cp=500,pv=3e3;function Lp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
+    !1)},s=(0,kp.get)({host:this.settings.local,port:e,path:pv,timeout:uv,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
+    s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Np(t,e,n){try{return G(t,e),!0}catch{return n(g("error",{},`volume: ${t} cannot be written, \
+    so the exporter keeps using the previous passwords`)),!1}}var Cp=50,Lp=500,fv=3e3;function Dp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=me(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Np)return{...h(l,"waiting for the replicas to join"),again:u+Np-i}}else{let m=(p??u)+
-    Cp,y=!1;for(let v of t.sentinels.values())y||=(L(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Dp(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return ca;if(b(t)?.role!=="master"){for(let y of i.values())if(L(y,o-Cp)?.failoverInProgress)return{...ca,needs:{own:50}};return ca}let{since:a,number:d}=e,
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Cp)return{...h(l,"waiting for the replicas to join"),again:u+Cp-i}}else{let m=(p??u)+
+    Lp,y=!1;for(let v of t.sentinels.values())y||=(L(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Fp(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return la;if(b(t)?.role!=="master"){for(let y of i.values())if(L(y,o-Lp)?.failoverInProgress)return{...la,needs:{own:50}};return la}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>pv)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:v})=>l.filter(S=>S.leader===
+    void 0||o-a>fv)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:v})=>l.filter(S=>S.leader===
     y&&S.epoch===v).length>=C(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var ca=h({},"no promotion by a Sen\
-    tinel");var fv=1e3,Fp=1e4,mv=2e3,hv=6e5,$p=500;function jp(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(yv,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+fv;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return h(la(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:$p};if(r.sentinels.filter(m=>!de(t.sentinels.get(m),n)).
-    length>=C(r.sentinels.length))return h(la(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=hv;if(!u&&n-c>=Fp)return h(la(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
-    l>=mv;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:Fp/1e3,reason:"master-isolated"})]:void 0,again:$p}}var yv={};function la(t,e=t.
-    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var Js=1500,gv=5e3,Sv=1e3;function Bp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:z(t,n.master,1.2*Qt);if(d&&vv(d,n))return h({reason:"server-ex\
-    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&bv(t))?Sv:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
-    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?wv(t,n):Qs;if(d&&d.server!=="unresponsive"&&!s)return Qs;
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var la=h({},"no promotion by a Sen\
+    tinel");var mv=1e3,$p=1e4,hv=2e3,yv=6e5,jp=500;function Bp(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(gv,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+mv;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return h(ua(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:jp};if(r.sentinels.filter(m=>!de(t.sentinels.get(m),n)).
+    length>=C(r.sentinels.length))return h(ua(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=yv;if(!u&&n-c>=$p)return h(ua(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    l>=hv;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:$p/1e3,reason:"master-isolated"})]:void 0,again:jp}}var gv={};function ua(t,e=t.
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var Js=1500,Sv=5e3,vv=1e3;function Wp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:z(t,n.master,1.2*Qt);if(d&&wv(d,n))return h({reason:"server-ex\
+    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&Ev(t))?vv:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
+    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?bv(t,n):Qs;if(d&&d.server!=="unresponsive"&&!s)return Qs;
     if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Bn(c)&&!s;if(!(!l||L(t.sentinels.get(o.
-    nearest),i-Js)?.subjectivelyDown))return Qs;let p={sentinels:100,servers:500};return l&&Be(t.servers.get(W(t,n.master)??""))||!ua(t,n.epoch)?h(void 0,`the maste\
+    nearest),i-Js)?.subjectivelyDown))return Qs;let p={sentinels:100,servers:500};return l&&Be(t.servers.get(W(t,n.master)??""))||!pa(t,n.epoch)?h(void 0,`the maste\
     r, server ${n.master}, does not reply. Waiting for the Sentinels to agree`,p):h({reason:"master-down"},"a quorum of the Sentinels considers the master down",p)}
-    function vv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}
-    var Qs=h(void 0,"the master is up");function ua({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=L(o,n-Js);i?.subjectivelyDown&&i.epoch>=r&&
-    s++}return s>=e.quorum}function wv(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=L(s,r-Js);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=Gr(t,o.master)===void 0?0:gv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} \
-    as master`,{sentinels:200})}return Qs}function bv(t){let e=b(t);return e?.role!=="replica"?!1:Te(t).every(n=>{let r=O(t.servers.get(n),t.now-Js);return r?.replicationId===
+    function wv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}
+    var Qs=h(void 0,"the master is up");function pa({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=L(o,n-Js);i?.subjectivelyDown&&i.epoch>=r&&
+    s++}return s>=e.quorum}function bv(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=L(s,r-Js);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=Gr(t,o.master)===void 0?0:Sv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} \
+    as master`,{sentinels:200})}return Qs}function Ev(t){let e=b(t);return e?.role!=="replica"?!1:Te(t).every(n=>{let r=O(t.servers.get(n),t.now-Js);return r?.replicationId===
     e.replicationId&&r.streamOffset===e.streamOffset})}function ln({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":Hp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function Up({kept:t,destroyed:e}){return`Keeps:    ${Wp(t)}
-    Replaces: ${Wp(e)}`}function Wp({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Hp(e)}, ${Ev(n)})`}function Hp(t){return t===1?"1 key":`${t} keys`}function Ev(t){
-    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function pa(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    The ${e.keys===void 0?"data":Vp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function Hp({kept:t,destroyed:e}){return`Keeps:    ${Up(t)}
+    Replaces: ${Up(e)}`}function Up({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Vp(e)}, ${Rv(n)})`}function Vp(t){return t===1?"1 key":`${t} keys`}function Rv(t){
+    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function fa(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
     return`${ln({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
-    erver that has data."}function Vp(t,e){if(!t.promoteOrdered||qp(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
-    position?.epoch!==0||!Z(t).some(n)}function Gp(t,e){let n=t.promoteOrdered&&!e.isPreparing?qp(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
-    let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function Yp(t,{term:e},{term:n}){return n.master!==t&&
-    (n.forcedIn??0)>e.epoch}function qp(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return pa(e,Z(t),t.acceptsEmpty===!0||!x(t))}var Rv=2e3,Av=3e3,Kp=1500;function ma(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ye)=>kv(ye,R,e)),
-    d=Vp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...fa(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Nn([o,...s].map(({membership:R})=>R))),
+    erver that has data."}function Gp(t,e){if(!t.promoteOrdered||Kp(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
+    position?.epoch!==0||!Z(t).some(n)}function Yp(t,e){let n=t.promoteOrdered&&!e.isPreparing?Kp(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
+    let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function qp(t,{term:e},{term:n}){return n.master!==t&&
+    (n.forcedIn??0)>e.epoch}function Kp(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return fa(e,Z(t),t.acceptsEmpty===!0||!x(t))}var Av=2e3,Mv=3e3,Xp=1500;function ha(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ye)=>_v(ye,R,e)),
+    d=Gp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...ma(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Nn([o,...s].map(({membership:R})=>R))),
     l=[...Array(c).keys()].filter(R=>!s.some(ye=>ye.ordinal===R)),u=R=>(R===n.ordinal?o:z(t,R))?.server,[p]=[o,...s].map(({term:R})=>R).sort((R,ye)=>ye.epoch-R.epoch),
-    [f]=a,m=f!==void 0&&ha(f),y=Ov(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&Mv(t,f,i))return dr(f?v:l);if(p?.epoch===
+    [f]=a,m=f!==void 0&&ya(f),y=Pv(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&xv(t,f,i))return dr(f?v:l);if(p?.epoch===
     0&&l.includes(0)&&u(0)!==void 0)return dr([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let R=`An\
     other server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not back. ${R}`}}
-    let w=a.find(R=>$c(R,s)),P=p?.isWritable&&xv(t,l);if(w&&(P||w===f&&m))return{choice:fa(w),isCertain:!0};if(P)return Iv(s,f,l);let V=R=>!m&&u(R)==="loading",j=l.
-    filter(R=>V(R)||Pv(t,R,f,S,i));return j.length>0?dr(j):Tv(t,e,f,l)??{choice:fa(f),isCertain:f===w}}function Mv({now:t,incarnation:e},n,r){return t-r<Rv||H(e?.record)&&
-    n.position.epoch===0}function xv({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!H(e?.record)}function Ov(t,e,n){let r=e?.master;if(!(r===
-    void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function Pv(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
-    ""),a=O(i,Math.max(s,o-Kp)),d=ha(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
-    !de(i,o)?Be(i)&&!d:o-s<Av}function Tv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=xe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return dr(
-    s);if(!x(t)||ha(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=Xp(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=_(
-    t,i-Kp).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:dr(s)}if(o.
+    let w=a.find(R=>jc(R,s)),P=p?.isWritable&&Ov(t,l);if(w&&(P||w===f&&m))return{choice:ma(w),isCertain:!0};if(P)return kv(s,f,l);let V=R=>!m&&u(R)==="loading",j=l.
+    filter(R=>V(R)||Tv(t,R,f,S,i));return j.length>0?dr(j):Iv(t,e,f,l)??{choice:ma(f),isCertain:f===w}}function xv({now:t,incarnation:e},n,r){return t-r<Av||H(e?.record)&&
+    n.position.epoch===0}function Ov({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!H(e?.record)}function Pv(t,e,n){let r=e?.master;if(!(r===
+    void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function Tv(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
+    ""),a=O(i,Math.max(s,o-Xp)),d=ya(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
+    !de(i,o)?Be(i)&&!d:o-s<Mv}function Iv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=xe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return dr(
+    s);if(!x(t)||ya(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=zp(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=_(
+    t,i-Xp).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:dr(s)}if(o.
     whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${Pe(s)}`:"All servers are empty. Restore a backup, or run promote \
     --empty to start without data"}. ${jn}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
-    1e3} s`}}function ha({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Xp(t,{position:e},n){let r=({ordinal:c,term:l,position:{
+    1e3} s`}}function ya({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function zp(t,{position:e},n){let r=({ordinal:c,term:l,position:{
     file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Cn(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
     "shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=Pe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?
     ` Waiting for ${Pe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data \
-    file'`}}function Iv(t,e,n){let r=Xp(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Pe(n)}`:"Dat\
+    file'`}}function kv(t,e,n){let r=zp(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Pe(n)}`:"Dat\
     a has been lost on at least one server"}. ${jn}`}}function dr(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
-    aiting for ${Pe(t)}, which may have the newest data`}}function fa({ordinal:t,position:e}){return{master:t,position:e}}function kv(t,e,{preferred:n,prompt:r}){let s=o=>Number(
-    o(t)??0)-Number(o(e)??0);return _v(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
-    ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function _v(t,e){if(t.stream&&t.stream.id===e.stream?.
+    aiting for ${Pe(t)}, which may have the newest data`}}function ma({ordinal:t,position:e}){return{master:t,position:e}}function _v(t,e,{preferred:n,prompt:r}){let s=o=>Number(
+    o(t)??0)-Number(o(e)??0);return Nv(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
+    ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function Nv(t,e){if(t.stream&&t.stream.id===e.stream?.
     id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)
     return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Cn(t.file,e.file):n||s(t)-
-    s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Nv=2e3,zp=150,ya=10**15-1;function Qp(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=C(r.sentinels.length),c=_(t,i),l=w=>({...h(w,"requesting t\
-    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Yr(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Nv)return h(
-    {...e,outcome:"failed"},qr(t,c.answered));if(Math.max(e.epoch,c.epoch)>=ya)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
-    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(V=>V.askedAt>=i||de(V,s,zp));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
+    s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Cv=2e3,Qp=150,ga=10**15-1;function Jp(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=C(r.sentinels.length),c=_(t,i),l=w=>({...h(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Yr(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Cv)return h(
+    {...e,outcome:"failed"},qr(t,c.answered));if(Math.max(e.epoch,c.epoch)>=ga)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(V=>V.askedAt>=i||de(V,s,Qp));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
     max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||L(w,i)),
     f=u.filter(p).flatMap(({vote:w})=>w??[]),m=f.filter(({leader:w,epoch:P})=>w===o&&P===e.epoch).length;if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.
-    epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!de(w,s,zp));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
+    epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!de(w,s,Qp));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
     filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(P=>P.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return h(
-    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var Cv=300,Jp=1500,Lv=200,Zp=300,Dv=3e3,Fv={servers:200,sentinels:500},$v=100;function ef(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Ot(s);if(!d){
-    let{sealedSince:f=t.now}=e,y=t.now-f>=Lv?jv(t,e.election,n):e.election;return Uv(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
-    void 0?r.add("election",Wv(t,e,d)):e,u=Bp(t,s,d,o,a),p=r.add("detection",u)??i??Bv(t,d,o);return p?nf(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
-    l},u.why)}function jv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=wi(n.ballot,[r,...me(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
-    map(({ordinal:o})=>o)}}function Bv(t,e,n){let r=e.master===n.ordinal?n:z(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
-    reason:"manual-promotion",isOwn:!0}:void 0}function Wv(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var Lv=300,Zp=1500,Dv=200,ef=300,Fv=3e3,$v={servers:200,sentinels:500},jv=100;function tf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Ot(s);if(!d){
+    let{sealedSince:f=t.now}=e,y=t.now-f>=Dv?Bv(t,e.election,n):e.election;return Hv(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
+    void 0?r.add("election",Uv(t,e,d)):e,u=Wp(t,s,d,o,a),p=r.add("detection",u)??i??Wv(t,d,o);return p?rf(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
+    l},u.why)}function Bv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=wi(n.ballot,[r,...me(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
+    map(({ordinal:o})=>o)}}function Wv(t,e,n){let r=e.master===n.ordinal?n:z(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
+    reason:"manual-promotion",isOwn:!0}:void 0}function Uv(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
     o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[W(t,o),W(t,e.oldMaster)];return{
-    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function Uv(t,e,n,r){
-    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>nf(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=tf(t.now-e.sealedSince,
-    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=Hv(t,e.sealedSince);return R?l(R):u("wa\
-    iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:Jp});let f=c?.master===s.ordinal?a:z(t,c?.master);
+    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function Hv(t,e,n,r){
+    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>rf(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=nf(t.now-e.sealedSince,
+    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=Vv(t,e.sealedSince);return R?l(R):u("wa\
+    iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:Zp});let f=c?.master===s.ordinal?a:z(t,c?.master);
     if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!Dn(i))return u("writing the promise to the volume");let m=[a,...me(
-    t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<Dv;if(y&&
-    d.coordinator===t.agentId&&S){let R=ma(t,{...v,promises:wi(d,m)});if("choice"in R)return Vv(t,e,y,R)}let E={...d,sizes:rf(t,a)},w=m.flatMap(({position:R,...ye})=>R?
-    [{...ye,position:R,ballot:E}]:[]),P=ma(t,{...v,promises:w}),V=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!V)return u(P.waitsFor);
-    let j=y!==void 0&&!S||t.promoteOrdered&&!c&&!y;return l({reason:y?.reason??"election-stalled",isOwn:j,afterMs:j?0:Jp})}function Hv({plan:t,now:e,promoteOrdered:n},r){
-    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function tf(t,e=!1){return e||
-    t>=$v?Fv:{}}function Vv(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[g("candidat\
-    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function nf(t,e,{
+    t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<Fv;if(y&&
+    d.coordinator===t.agentId&&S){let R=ha(t,{...v,promises:wi(d,m)});if("choice"in R)return Gv(t,e,y,R)}let E={...d,sizes:sf(t,a)},w=m.flatMap(({position:R,...ye})=>R?
+    [{...ye,position:R,ballot:E}]:[]),P=ha(t,{...v,promises:w}),V=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!V)return u(P.waitsFor);
+    let j=y!==void 0&&!S||t.promoteOrdered&&!c&&!y;return l({reason:y?.reason??"election-stalled",isOwn:j,afterMs:j?0:Zp})}function Vv({plan:t,now:e,promoteOrdered:n},r){
+    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function nf(t,e=!1){return e||
+    t>=jv?$v:{}}function Gv(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[g("candidat\
+    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function rf(t,e,{
     member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(E,w)=>({
-    ...h({failover:{...e,attempt:u}},E,w),again:50}),f=qv(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,tf(i-u.since,s.isOwn));if(x(t)&&c>=1&&u.votes?.outcome!==
-    "won"){let E=Yv(t,u,o);if(u=E.memory,u.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
-    els-report-wrong-master")return Gv(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let y={epoch:m,coordinator:t.agentId,isWritable:x(t),sizes:rf(
+    ...h({failover:{...e,attempt:u}},E,w),again:50}),f=Kv(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,nf(i-u.since,s.isOwn));if(x(t)&&c>=1&&u.votes?.outcome!==
+    "won"){let E=qv(t,u,o);if(u=E.memory,u.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
+    els-report-wrong-master")return Yv(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let y={epoch:m,coordinator:t.agentId,isWritable:x(t),sizes:sf(
     t,r)},v={epoch:m,reason:a,preferred:d,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt},S=[g("election-started",{epoch:m,reason:a})];return{...h({
-    failover:{...e,attempt:void 0,election:v},ballot:y},"a ballot is open"),log:S}}function Gv({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
-    Zp};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function Yv(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=Qp(
-    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+Zp*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
-    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function qv(t,{
+    failover:{...e,attempt:void 0,election:v},ballot:y},"a ballot is open"),log:S}}function Yv({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
+    ef};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
+    reason:r})]}}function qv(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=Jp(
+    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+ef*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
+    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function Kv(t,{
     record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,l=Z(t).filter(({server:S})=>S!=="recovering"),u=({ordinal:S})=>S===c&&r!=="e\
-    lection-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:Cv*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
+    lection-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:Lv*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
     map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!p.includes(S)),m=a.strict||!x(t)||r==="sentinels-report-wrong-master";if(m&&!xe(p,a.servers.length))return`\
-    an election needs a majority of the agents. Waiting for ${Pe(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(Kv(
+    an election needs a majority of the agents. Waiting for ${Pe(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(Xv(
     t,n.ballot.epoch,i))return"the Sentinels have already promoted a server";let v=f.filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||de(E,d))return!1;let w=O(
-    E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Pe(v)} has no agent`:void 0}function Kv(t,e,n){let r=_(
-    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||de(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function rf(t,e){let n=[e,
-    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>xe(r,o));return s.length>0?s:[e.size]}var yt=250,Xv=250,zv=1500,Qv=500,ga=1e3,Jv=700,Zv=5e3;function sf(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Pe(v)} has no agent`:void 0}function Xv(t,e,n){let r=_(
+    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||de(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function sf(t,e){let n=[e,
+    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>xe(r,o));return s.length>0?s:[e.size]}var yt=250,zv=250,Qv=1500,Jv=500,Sa=1e3,Zv=700,ew=5e3;function of(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
     r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:Zs(e),orders:[],needs:{},why:"no serv\
-    er"};if(a.role!=="master")return i.fenced?af(e,"no longer master"):{memory:Zs(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?cf(e):Zs(e),orders:[],
-    needs:{},why:"a switchover is in progress"};if(i.fenced)return nw(t,e,a);let d=tw(t,a);if(d.replicas>=r.minReplicas)return{memory:Zs(e),orders:[],needs:Sa,why:"\
-    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=Sa,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
-    c<yt)return{memory:e,orders:[],needs:l,why:u,again:yt-(s-c)};let p=o.unconfirmedSince??s,f=ow(t,p);return f>=C(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
-    saved:i},orders:[],needs:l,why:u,again:yt}:s-p<Xv||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:yt},why:"\
-    too few replicas confirm writes; querying the Sentinels",again:50}:ew(t,e,f,"replicas-and-sentinel-majority-unreachable")}function ew({plan:t,now:e},{saved:n},r,s){
-    return{memory:{fence:{fencedAt:e},saved:{...n,fenced:!0}},orders:[],needs:of,why:"isolated: writes are paused",log:[g("fenced",{replying:r,sentinels:t.sentinels.
-    length,reason:s})],again:200}}function tw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Qv)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<zv)return n;
-    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=ga).length;return{askedAt:N(t)?.infoAt??-1/0,replicas:o}}var Sa={confirmed:yt,own:1e3},of={own:200,sentinels:200};
-    function nw(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=N(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-ga>=o).length,d=Math.max(o+1,s-
-    ga),c=_(t,d),l=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=rw(t,d)>=C(r.
-    sentinels.length),f=u!==void 0&&s-u>=Zv&&!sw(t,d);return l&&p||f?af(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:u},saved:e.saved},
-    orders:[],needs:of,why:"isolated: writes are paused",again:200}}function af(t,e){return{memory:cf(t),orders:[],needs:Sa,why:e,log:[g("fence-lifted")]}}function rw(t,e){
-    let n=Math.max(Jv,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=L(s,e);(o!==void 0&&!df(o)&&o.heardMs<=n||!o&&Be(s)&&s.askedAt>=e)&&r++}return r}
-    function sw(t,e){return[...t.sentinels.values()].some(n=>{let r=L(n,e);return r!==void 0&&df(r)})}function df({subjectivelyDown:t,objectivelyDown:e}){return t||
-    e}function ow(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Zs(t){return Object.
-    keys(t.fence).length===0?t:{...t,fence:{}}}function cf({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var ee={agents:2e3};function gt({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function St({plan:t},e){return e?.
+    er"};if(a.role!=="master")return i.fenced?df(e,"no longer master"):{memory:Zs(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?lf(e):Zs(e),orders:[],
+    needs:{},why:"a switchover is in progress"};if(i.fenced)return rw(t,e,a);let d=nw(t,a);if(d.replicas>=r.minReplicas)return{memory:Zs(e),orders:[],needs:va,why:"\
+    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=va,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
+    c<yt)return{memory:e,orders:[],needs:l,why:u,again:yt-(s-c)};let p=o.unconfirmedSince??s,f=iw(t,p);return f>=C(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
+    saved:i},orders:[],needs:l,why:u,again:yt}:s-p<zv||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:yt},why:"\
+    too few replicas confirm writes; querying the Sentinels",again:50}:tw(t,e,f,"replicas-and-sentinel-majority-unreachable")}function tw({plan:t,now:e},{saved:n},r,s){
+    return{memory:{fence:{fencedAt:e},saved:{...n,fenced:!0}},orders:[],needs:af,why:"isolated: writes are paused",log:[g("fenced",{replying:r,sentinels:t.sentinels.
+    length,reason:s})],again:200}}function nw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Jv)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Qv)return n;
+    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=Sa).length;return{askedAt:N(t)?.infoAt??-1/0,replicas:o}}var va={confirmed:yt,own:1e3},af={own:200,sentinels:200};
+    function rw(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=N(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-Sa>=o).length,d=Math.max(o+1,s-
+    Sa),c=_(t,d),l=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=sw(t,d)>=C(r.
+    sentinels.length),f=u!==void 0&&s-u>=ew&&!ow(t,d);return l&&p||f?df(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:u},saved:e.saved},
+    orders:[],needs:af,why:"isolated: writes are paused",again:200}}function df(t,e){return{memory:lf(t),orders:[],needs:va,why:e,log:[g("fence-lifted")]}}function sw(t,e){
+    let n=Math.max(Zv,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=L(s,e);(o!==void 0&&!cf(o)&&o.heardMs<=n||!o&&Be(s)&&s.askedAt>=e)&&r++}return r}
+    function ow(t,e){return[...t.sentinels.values()].some(n=>{let r=L(n,e);return r!==void 0&&cf(r)})}function cf({subjectivelyDown:t,objectivelyDown:e}){return t||
+    e}function iw(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Zs(t){return Object.
+    keys(t.fence).length===0?t:{...t,fence:{}}}function lf({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var ee={agents:2e3};function gt({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function St({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function un({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function at({phase:t}){
-    return t==="promoting"||t==="active"}function va({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
+    return t==="promoting"||t==="active"}function wa({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function eo(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||va(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function lr(t,e=Number.
-    NEGATIVE_INFINITY){return un(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||at(r.record)})}function lf(t){let{record:e,isSaving:n}=t.incarnation;return n?h(void 0,"writing the topology's phase to the volume",ee):e?.phase==="receiving"?dw(t,e):iw(t)?F(
-    {phase:"active"},"volume-in-use"):e?aw(t,e):!t.plan.hasServer||t.server.state==="waiting"?F({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ee)}function ba({
-    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!at(n))}function iw({data:t,server:e,
-    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function aw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.
-    record),o=s.find(({phase:u})=>u==="active");if(o)return F({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!ba(t))return h(void 0,"no data is expec\
-    ted",ee);let i=lr(t);if(i.length>0)return wa(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
-    hasServer||n.ordinal!==0)return uf(t,e)??wa("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return F({phase:"new",id:s.
-    find(({id:u})=>u!==void 0)?.id??r.unusedId},"proposed");let a=un(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return wa(`the agents at ${a.join(
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||wa(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function lr(t,e=Number.
+    NEGATIVE_INFINITY){return un(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||at(r.record)})}function uf(t){let{record:e,isSaving:n}=t.incarnation;return n?h(void 0,"writing the topology's phase to the volume",ee):e?.phase==="receiving"?cw(t,e):aw(t)?F(
+    {phase:"active"},"volume-in-use"):e?dw(t,e):!t.plan.hasServer||t.server.state==="waiting"?F({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ee)}function Ea({
+    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!at(n))}function aw({data:t,server:e,
+    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function dw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.
+    record),o=s.find(({phase:u})=>u==="active");if(o)return F({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Ea(t))return h(void 0,"no data is expec\
+    ted",ee);let i=lr(t);if(i.length>0)return ba(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
+    hasServer||n.ordinal!==0)return pf(t,e)??ba("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return F({phase:"new",id:s.
+    find(({id:u})=>u!==void 0)?.id??r.unusedId},"proposed");let a=un(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return ba(`the agents at ${a.join(
     " ")} have not accepted the ID of the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=Ge(s);return F({phase:"\
-    receiving",id:e.id,load:c,hasReceived:!0,writer:l},"all-members-agree")}function dw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
+    receiving",id:e.id,load:c,hasReceived:!0,writer:l},"all-members-agree")}function cw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
     at),o=s.length===un(n).length,i=s.find(({id:d})=>d===e.id||o);if(i)return F(eo(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[gt(t)??-1]??"")?.record;return a?.
-    phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...F({...e,load:a.load},"copying the load record"),log:[]}:uf(t,e)??h(void 0,
-    "receiving",ee)}function uf(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||lr(t).length>0)return;let[r,s]=[n.load??
-    e.load,Ge([n,e])];return F({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function wa(t){return h(void 0,t,ee)}function F(t,e){return{
-    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:ee,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var cw=5e3,lw=6e4;function pf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(pn,"no active server");if(n.isSaving)return h(
+    phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...F({...e,load:a.load},"copying the load record"),log:[]}:pf(t,e)??h(void 0,
+    "receiving",ee)}function pf(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||lr(t).length>0)return;let[r,s]=[n.load??
+    e.load,Ge([n,e])];return F({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ba(t){return h(void 0,t,ee)}function F(t,e){return{
+    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:ee,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var lw=5e3,uw=6e4;function ff(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(pn,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    pn,"the master has an ID for its data set");let c=e.askingSince??r,l=Te(t).map(i).find(Boolean),u=Te(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<cw?h({askingSince:c},
+    pn,"the master has an ID for its data set");let c=e.askingSince??r,l=Te(t).map(i).find(Boolean),u=Te(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<lw?h({askingSince:c},
     "asking",ee):{...F({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:pn}}if(!s.linkUp)return h(pn,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<lw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(pn,"querying the master",ee);if(d!==o.id){let c=n.peers.
+    s.master&&r-a.at<uw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(pn,"querying the master",ee);if(d!==o.id){let c=n.peers.
     get(s.master)?.record,l=c?.phase==="active"?Ge([o,c]):o.writer;return{...F({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:pn}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var pn={};var ff=700,uw=5e3,pw=10;function mf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!qt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
-    "master";if(fw(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
+    master,at:r}},"the ID of the data set is current")}var pn={};var mf=700,pw=5e3,fw=10;function hf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!qt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    "master";if(mw(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
     !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
-    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:mw(t,e,n,s)}function fw({results:t,
-    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function mw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:yt},
-    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>pw){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
+    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:hw(t,e,n,s)}function mw({results:t,
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function hw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:yt},
+    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>fw){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
      waiting for the replicas to confirm a new write",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.sentinelsRepliedAt??-1/0),p=Math.
-    floor(ff-(i-u));if(u<=(e.verifiedAt??-1/0)||p<yt)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
-    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:uw,number:f}],needs:d,why:"the lease is renewed"}}var hw=350,
-    yw=ff+200,gw=3e3,to=50,Sw=10,vw=200;function hf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
-    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?$n+100:hw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s-
-    o.renewedAt<d)return h({master:a,since:c},"the master is reachable",{lease:d});if(no(e))return h(e,"the master's node was reported as lost",yf);if(e.probeResult)
-    return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<gw?h(e,"the master's lease is too new to be used for node loss detection"):ww(
-    t,e,a,s-o.renewedAt,n)}function ww(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c===
-    "done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=vw).length;
-    if(r>=yw&&l>=Sw)return{memory:{...e,declaredLostAt:i},orders:[],needs:yf,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.round(r),attempts:d.
+    floor(mf-(i-u));if(u<=(e.verifiedAt??-1/0)||p<yt)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
+    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:pw,number:f}],needs:d,why:"the lease is renewed"}}var yw=350,
+    gw=mf+200,Sw=3e3,to=50,vw=10,ww=200;function yf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
+    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?$n+100:yw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s-
+    o.renewedAt<d)return h({master:a,since:c},"the master is reachable",{lease:d});if(no(e))return h(e,"the master's node was reported as lost",gf);if(e.probeResult)
+    return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<Sw?h(e,"the master's lease is too new to be used for node loss detection"):bw(
+    t,e,a,s-o.renewedAt,n)}function bw(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c===
+    "done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=ww).length;
+    if(r>=gw&&l>=vw)return{memory:{...e,declaredLostAt:i},orders:[],needs:gf,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.round(r),attempts:d.
     length})],again:to};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<to)return{...h(e,u),again:to-(i-p)};let f=s(),m=o.sentinels[o.
-    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:to}}var yf={sentinels:50,
-    own:50};function no({declaredLostAt:t}){return t!==void 0}var bw=1e3,gf=50,Sf="the master's backlog no longer has the missed writes. Raise replicationBacklog";function vf(t){let e=b(t);return x(t)?e?.role==="master"?"t\
+    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:to}}var gf={sentinels:50,
+    own:50};function no({declaredLostAt:t}){return t!==void 0}var Ew=1e3,Sf=50,vf="the master's backlog no longer has the missed writes. Raise replicationBacklog";function wf(t){let e=b(t);return x(t)?e?.role==="master"?"t\
     he server stopped as the master":!e?.isOnDisk||e.loading||e.syncing||e.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or it\
     s AOF was disabled":t.divergedRun===t.server.run?"a client had made the replica writable":Z(t).some(({server:r,canServe:s})=>r==="running"&&s)?void 0:"no other \
-    server kept running":"the topology was read-only"}function wf(t,e){let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!et(t))return{};let o=r;return n&&
-    e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+1<(e.backlogStart??1/0)&&(o=Sf):o="the master has restarted, or has changed more than once\
+    server kept running":"the topology was read-only"}function bf(t,e){let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!et(t))return{};let o=r;return n&&
+    e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+1<(e.backlogStart??1/0)&&(o=vf):o="the master has restarted, or has changed more than once\
     , since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function ur(t,e){return e!==void 0&&tt(t)&&b(t)?.linkDownMs===
-    1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function bf(t,e){let n=b(
+    1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function Ef(t,e){let n=b(
     t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(ro(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has overwritten \
     the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[g("full-\
-    sync-needed",{},Sf)];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(e,"waiting for the first \
-    sync",{own:gf});let o=t.now-s>=bw,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:gf}),orders:i}}var Ef=100,fn=1e3,Af=200,Ew=50,Rw=1e4,Aw=2,Mw=.7,Rf=2500;function Mf(t,e,n){let r=b(t);return r?r.role==="master"?xw(t,e,r,n):Pw(t,e,r):{memory:{maintenance:e.maintenance.
-    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},saved:e.saved},orders:[],needs:{own:Af},why:"no server is running"}}function xw(t,{maintenance:e,
-    saved:n},r,s){let o=[],i=[],a=xf(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(g("priority",
+    sync-needed",{},vf)];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(e,"waiting for the first \
+    sync",{own:Sf});let o=t.now-s>=Ew,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:Sf}),orders:i}}var Rf=100,fn=1e3,Mf=200,Rw=50,Aw=1e4,Mw=2,xw=.7,Af=2500;function xf(t,e,n){let r=b(t);return r?r.role==="master"?Ow(t,e,r,n):Tw(t,e,r):{memory:{maintenance:e.maintenance.
+    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},saved:e.saved},orders:[],needs:{own:Mf},why:"no server is running"}}function Ow(t,{maintenance:e,
+    saved:n},r,s){let o=[],i=[],a=Of(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(g("priority",
     {value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&o.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let p=s,f=d&&
-    We(t)-d.at>=fn*Mw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
-    Rw,S=!d||d.epoch!==p||y||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:p,offset:r.offset,
-    id:t.incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+Aw,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"\
-    master",file:a.holds,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Ow(t)?Ew:fn;return{memory:l,orders:o,needs:{own:fn,sentinels:u},why:c,log:i}}function Ow({
+    We(t)-d.at>=fn*xw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
+    Aw,S=!d||d.epoch!==p||y||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:p,offset:r.offset,
+    id:t.incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+Mw,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"\
+    master",file:a.holds,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Pw(t)?Rw:fn;return{memory:l,orders:o,needs:{own:fn,sentinels:u},why:c,log:i}}function Pw({
 immutable: true
 ---
 apiVersion: v1
@@ -1110,287 +1110,287 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-690a8575
+  name: secure-agent-d5776711
 data:
   agent.cjs.part2: |
-    now:t,plan:e,sentinels:n}){let r=L(n.get(e.nearest),t-Rf);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=L(s,t-Rf);return o!==void 0&&o.epoch<r.epoch})}
-    function Pw(t,{maintenance:e,saved:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?fn:Af,nearest:fn},{raisedAt:c}=e,l=n.restart?.substitute==="s\
-    napshot"&&!Pt(r,t.plan.me),u=ur(t,n.restart)&&!l,p=xf(t.plan,e,u?{...r,isOnDisk:!0}:r,i);return s.push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-pro\
-    mote"}),r.priority===0&&(c===void 0||We(t)-c>=fn/2)&&(s.push({do:"set-priority",value:Ef}),o.push(g("priority",{value:Ef,reason:"in-sync"})),c=t.now)),{memory:{
+    now:t,plan:e,sentinels:n}){let r=L(n.get(e.nearest),t-Af);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=L(s,t-Af);return o!==void 0&&o.epoch<r.epoch})}
+    function Tw(t,{maintenance:e,saved:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?fn:Mf,nearest:fn},{raisedAt:c}=e,l=n.restart?.substitute==="s\
+    napshot"&&!Pt(r,t.plan.me),u=ur(t,n.restart)&&!l,p=Of(t.plan,e,u?{...r,isOnDisk:!0}:r,i);return s.push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-pro\
+    mote"}),r.priority===0&&(c===void 0||We(t)-c>=fn/2)&&(s.push({do:"set-priority",value:Rf}),o.push(g("priority",{value:Rf,reason:"in-sync"})),c=t.now)),{memory:{
     maintenance:{role:"replica",file:p.holds,raisedAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:s,needs:d,why:i?"replica in sync":"replica not in syn\
-    c",log:o}}function xf({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e===
+    c",log:o}}function Of({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e===
     "copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],
-    holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Tw=2e3,Iw={own:0,servers:0};function Bt({observed:t,nextNumber:e},n){let r=e();return{...Ye({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Ne({observed:t,receivedAt:e},n,r){return t.now-e<Tw?Ye({},r):k(n,r)}function Ye(t,e){return{memory:t,orders:[],needs:Iw,why:e,again:20}}function k({
+    holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Iw=2e3,kw={own:0,servers:0};function Bt({observed:t,nextNumber:e},n){let r=e();return{...Ye({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Ne({observed:t,receivedAt:e},n,r){return t.now-e<Iw?Ye({},r):k(n,r)}function Ye(t,e){return{memory:t,orders:[],needs:kw,why:e,again:20}}function k({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}function Of(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return k(e,"This pod's topology has no 'backup'\
+    one",log:n}}function Pf(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return k(e,"This pod's topology has no 'backup'\
      setting.");if(H(r))return k(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return k(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return k(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=Z(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return k(e,"Another server is the master or the head.");if(!xe([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Ne(
     t,e,"A restore needs a majority of the servers.");let c=O(N(n),s);if(!c&&n.server.state==="running")return Ne(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=so(e.keys,l);if(u)return k(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...F(kf(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Pf(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?ee:void 0);if(!e||n)return s;let i=Ra(t).filter(c=>H(c)&&c.id!==e.id).find(c=>kw(t,c)||_f(t,c));if(i)return F(kf(e,i),"restore-joined");let a=H(e)?
-    e.load?.replaces:void 0,d=a&&_w(t,a);return!d||d.id===e.id||H(d)?s:F({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Tf(t){let{record:e,peers:n}=t.
+    ...F(_f(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Tf(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?ee:void 0);if(!e||n)return s;let i=Aa(t).filter(c=>H(c)&&c.id!==e.id).find(c=>_w(t,c)||Nf(t,c));if(i)return F(_f(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&Nw(t,a);return!d||d.id===e.id||H(d)?s:F({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function If(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function If({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
-    missed:r}}}function Ea({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function kf(t,{id:e,load:n}){
-    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Ra({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function kw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[gt(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function _f(t,{id:e,phase:n}){return Ra(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function _w(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Ra(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>_f(t,d));let o=r?.term;if(o?.master===
+    peers:r}}}function kf({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    missed:r}}}function Ra({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function _f(t,{id:e,load:n}){
+    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Aa({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
+    record??[])}function _w(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[gt(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Nf(t,{id:e,phase:n}){return Aa(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Nw(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Aa(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Nf(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function Nf(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function Cf(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
     return k(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=O(N(n),o);if(!l||l.loading)return Ne(t,e,"The head is not running, \
-    or is loading its data.");let u=so(e.keys,Aa(r)||l.keys);return u||i===void 0?k(e,u):Bt(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    or is loading its data.");let u=so(e.keys,Ma(r)||l.keys);return u||i===void 0?k(e,u):Bt(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return Ye(s,"keeping the dump");if(a!=="done")return k(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return k(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...F({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function so(t,e){return ln({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Aa(t){return H(t)?t.load?.replaces?.keys:0}var Nw=2e3,Lf=1500;function Ma({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Df(t,e){let{plan:n,now:r,server:s,
+    function so(t,e){return ln({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Ma(t){return H(t)?t.load?.replaces?.keys:0}var Cw=2e3,Df=1500;function xa({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Ff(t,e){let{plan:n,now:r,server:s,
     data:o,promoteOrdered:i}=t,a=S=>({...h(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
     "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
-    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=Uc(n.
-    ordinal,n.servers.length,c),u=d?0:Ma(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Lf);if(S.answered<C(n.sentinels.length))return a(qr(t,S.answered));c.
-    some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Nw&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
-    lost its record, so the agent needs a report from every other server. It is waiting for ${Pe(l)}. ${jn}`);let m=Hc(c,u),y=[{do:"save-record",record:m}];i&&y.push(
+    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=Hc(n.
+    ordinal,n.servers.length,c),u=d?0:xa(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Df);if(S.answered<C(n.sentinels.length))return a(qr(t,S.answered));c.
+    some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Cw&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
+    lost its record, so the agent needs a report from every other server. It is waiting for ${Pe(l)}. ${jn}`);let m=Vc(c,u),y=[{do:"save-record",record:m}];i&&y.push(
     {do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:y,log:[g("record-created",{epoch:m.term.epoch,reason:v})]}}
-    function Ff(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Lf,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=(j=-1)=>j>i.epoch||d&&j===
-    i.epoch;if(n.strict||!x(t))return Cf;let l=_(t,a),u=Gr(t,l.master);if(!c(l.epoch)||l.epoch>=ya||u===void 0)return L(t.sentinels.get(n.nearest),a)?Cf:Cw;let p={sentinels:100,
+    function $f(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Df,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=(j=-1)=>j>i.epoch||d&&j===
+    i.epoch;if(n.strict||!x(t))return Lf;let l=_(t,a),u=Gr(t,l.master);if(!c(l.epoch)||l.epoch>=ga||u===void 0)return L(t.sentinels.get(n.nearest),a)?Lf:Lw;let p={sentinels:100,
     servers:100,own:100},f=W(t,u),{epoch:m}=l,y=l.votes>=C(n.sentinels.length)&&O(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:j})=>j.epoch===
     m&&j.master===u);if(!y&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,E]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
     he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:Hr(S),position:_n(o,n.ordinal,{run:E,info:S})??kn(o,n.ordinal,Un(t))}:
     void 0,V={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Oe,epoch:m},term:V,joinedWith:P},`adopting the master\
-     ${f}`)}var Cf=h(void 0,"the Sentinels report no newer master"),Cw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Lw=100,Dw=500,Fw=1e3;function $f(t,e,n,r,s){let{now:o,plan:i}=t,a=jw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+     ${f}`)}var Lf=h(void 0,"the Sentinels report no newer master"),Lw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Dw=100,Fw=500,$w=1e3;function jf(t,e,n,r,s){let{now:o,plan:i}=t,a=Bw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(We(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    Pa(t,d,a.role);if(l&&xa(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Bw(t,d,n)){let m=a.changedAt??o;if(xa(n,a.role)&&o-m<i.
-    failoverTimeout||!Ww(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=$w(t,n,r);if(u)return h(a,u);
+    Ta(t,d,a.role);if(l&&Oa(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Ww(t,d,n)){let m=a.changedAt??o;if(Oa(n,a.role)&&o-m<i.
+    failoverTimeout||!Uw(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=jw(t,n,r);if(u)return h(a,u);
     let p=n.kind==="follower"?W(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function $w(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return z(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function jw({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Dw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function jw(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return z(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function Bw({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Fw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+Lw}}function Bw(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!Pt(e,s)&&!Pa(t,e,n)}function Ww(t,e,n){let r=Math.max(n,t.now-Fw),s=_(t,
-    r);return s.answered>=C(t.plan.sentinels.length)&&s.epoch<=e&&!Yr(t,r)}function Oa(t,e){return t.pending===void 0&&xa(e,t.role)}function jf(t,e,n){let r=b(t);if(!(!r||
-    r.loading||!Oa(e,n)))return We(t)>=(e.since??1/0)&&Pa(t,r,n)?r:void 0}function Pa(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Pt(e,t.plan.me)}function xa(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
-    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var Uw=100;function Bf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=me(t);if(o.length<r.size&&Vc(s,[...r.values()].map(({report:u})=>u)))return;
+    pending:void 0,since:t+Dw}}function Ww(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!Pt(e,s)&&!Ta(t,e,n)}function Uw(t,e,n){let r=Math.max(n,t.now-$w),s=_(t,
+    r);return s.answered>=C(t.plan.sentinels.length)&&s.epoch<=e&&!Yr(t,r)}function Pa(t,e){return t.pending===void 0&&Oa(e,t.role)}function Bf(t,e,n){let r=b(t);if(!(!r||
+    r.loading||!Pa(e,n)))return We(t)>=(e.since??1/0)&&Ta(t,r,n)?r:void 0}function Ta(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Pt(e,t.plan.me)}function Oa(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var Hw=100;function Wf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=me(t);if(o.length<r.size&&Gc(s,[...r.values()].map(({report:u})=>u)))return;
     let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=vi(i,a),c=u=>u.choice&&Ln(u.ballot,d),l=c(e)?
-    e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Wf(t,e,n,r,s){if(!n)return Vw(t,e,s);let{
-    ballot:o,choice:i,record:a}=n,d=Gw(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",Yw(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?
-    {...d,staysMaster:!0}:d,p=s.add("role",$f(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?qw(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",Kw(t,n,e.scan,
-    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:kn(a,-1,Un(t)).file});let y=s.add("adoption",Ff(t,n)),v=t.isSavingRecord?void 0:y??Xw(t,n,u,f);v&&s.add("record",
-    zw(t,a,v));let S=Jw(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&Oa(p,u),P=i!==void 0&&xt(n)&&(!f||Vr(f,i.position)),V={ordinal:n.ordinal,
-    size:n.size,address:t.plan.me,server:S,canServe:Zw(t,r),ballot:o,position:Dn(n)&&Hw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
-    E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&Qw(t,a)},{replaced:j}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:j,isDeposed:c,report:Uf(
-    V,e.report)}}function Hw(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function Vw(t,e,n){
-    if(t.server.state==="absent")return e;n.add("recovery",Df(t,n.nextNumber));let r=t.epochRecord?0:Ma(t),s=e.report?.ballot===Oe&&e.report.term.epoch===r,o={ordinal:t.
-    plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Oe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:_c,
-    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Oe,role:{},report:Uf(o,e.report)}}function Gw(t,e){let n=Fc(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
+    e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Uf(t,e,n,r,s){if(!n)return Gw(t,e,s);let{
+    ballot:o,choice:i,record:a}=n,d=Yw(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",qw(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?
+    {...d,staysMaster:!0}:d,p=s.add("role",jf(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?Kw(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",Xw(t,n,e.scan,
+    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:kn(a,-1,Un(t)).file});let y=s.add("adoption",$f(t,n)),v=t.isSavingRecord?void 0:y??zw(t,n,u,f);v&&s.add("record",
+    Qw(t,a,v));let S=Zw(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&Pa(p,u),P=i!==void 0&&xt(n)&&(!f||Vr(f,i.position)),V={ordinal:n.ordinal,
+    size:n.size,address:t.plan.me,server:S,canServe:eb(t,r),ballot:o,position:Dn(n)&&Vw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
+    E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&Jw(t,a)},{replaced:j}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:j,isDeposed:c,report:Hf(
+    V,e.report)}}function Vw(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function Gw(t,e,n){
+    if(t.server.state==="absent")return e;n.add("recovery",Ff(t,n.nextNumber));let r=t.epochRecord?0:xa(t),s=e.report?.ballot===Oe&&e.report.term.epoch===r,o={ordinal:t.
+    plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Oe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Nc,
+    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Oe,role:{},report:Hf(o,e.report)}}function Yw(t,e){let n=$c(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
     return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||Pt(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
-    sealed",epoch:n.epoch,staysMaster:!1}}function Yw(t,e,n){let{now:r,plan:s}=t;if(xt(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Ot(e);if(!o||
+    sealed",epoch:n.epoch,staysMaster:!1}}function qw(t,e,n){let{now:r,plan:s}=t;if(xt(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Ot(e);if(!o||
     o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=_(t,i.at),c=a>=o.epoch&&d>=C(s.sentinels.length),
-    l=r-i.at;if(!c&&l<Uw&&!i.hasRedirected){let p={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for the announcement",p),again:20}}let u={
-    staysMaster:!1,replaced:{...i,hasRedirected:!0}};return{...h(u,"redirecting the clients"),again:10}}function qw(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{record:i,
-    ordinal:a}=e,{state:d,run:c}=t.server,l=kn(i,a,Un(t));if(d==="waiting")return Ea(t,l);let u=jf(t,n,r);if(!(!u||c===void 0||o||tt(t)&&!s))return Ea(t,_n(i,a,{run:c,
-    info:u})??l)}function Kw(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.
+    l=r-i.at;if(!c&&l<Hw&&!i.hasRedirected){let p={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for the announcement",p),again:20}}let u={
+    staysMaster:!1,replaced:{...i,hasRedirected:!0}};return{...h(u,"redirecting the clients"),again:10}}function Kw(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{record:i,
+    ordinal:a}=e,{state:d,run:c}=t.server,l=kn(i,a,Un(t));if(d==="waiting")return Ra(t,l);let u=Bf(t,n,r);if(!(!u||c===void 0||o||tt(t)&&!s))return Ra(t,_n(i,a,{run:c,
+    info:u})??l)}function Xw(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.
     some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();return{...h({number:i,
-    sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function Xw(t,e,n,r){if(n.kind!=="sealed")return Wc(e);let{plan:s,server:o}=t,i=b(t),a=Dc(
-    e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return tt(t)?bi(e,d):jc(e,d,s.strict&&s.syncsWrites)??bi(e,d)}function zw(t,e,n){let{
-    plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(Yp(r.ordinal,e,n)&&n.joinedWith?.position.epoch&&a.push({do:"keep-files",folder:`replaced-in-epoc\
+    sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function zw(t,e,n,r){if(n.kind!=="sealed")return Uc(e);let{plan:s,server:o}=t,i=b(t),a=Fc(
+    e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return tt(t)?bi(e,d):Bc(e,d,s.strict&&s.syncsWrites)??bi(e,d)}function Qw(t,e,n){let{
+    plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(qp(r.ordinal,e,n)&&n.joinedWith?.position.epoch&&a.push({do:"keep-files",folder:`replaced-in-epoc\
     h-${o}`}),n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(g(c,{newMaster:W(t,i),epoch:o}))}else if(n.
     term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});
     let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{
-    phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function Qw(t,e){let[n,{run:r}]=[
-    b(t),t.server];return!n?.linkUp||r===void 0?!1:_n(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function Jw(t){let{server:e,now:n,data:r}=t;return e.state===
-    "waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":Yc(t)?We(t)<e.since?"loading":"down":t.busySince!==void 0?Kr(t)?"busy":"unrespon\
-    sive":de(N(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function Zw(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===
-    !1;return!e&&!s&&!t.isGatewayDown}function Uf(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var eb=6e3,Hf=1e4,tb=500;function Vf(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Gf,"no server");let a=Ta(t,e),d=b(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=tb||!c&&a.pausedAt!==
+    phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function Jw(t,e){let[n,{run:r}]=[
+    b(t),t.server];return!n?.linkUp||r===void 0?!1:_n(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function Zw(t){let{server:e,now:n,data:r}=t;return e.state===
+    "waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":qc(t)?We(t)<e.since?"loading":"down":t.busySince!==void 0?Kr(t)?"busy":"unrespon\
+    sive":de(N(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function eb(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===
+    !1;return!e&&!s&&!t.isGatewayDown}function Hf(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var tb=6e3,Vf=1e4,nb=500;function Gf(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Yf,"no server");let a=Ia(t,e),d=b(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=nb||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"?o.downAfter+eb:Math.max(Hf,o.grace-Hf),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:y,
-    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var Gf={mayBePaused:!1};function Ta({results:t,
-    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Gf}var nb=1500,rb="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
-     the other site is gone for good",sb="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Yf(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:me(t).some(({ballot:o})=>!o.isWritable)}function qf(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ee);if(!e||e.phase==="new"||n)return r;let s=ob(t,e),o=Ge([e,...s]);if(!o||o===e.
+    unpause",number:p}]};let m=n==="fenced"?o.downAfter+tb:Math.max(Vf,o.grace-Vf),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:y,
+    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var Yf={mayBePaused:!1};function Ia({results:t,
+    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Yf}var rb=1500,sb="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
+     the other site is gone for good",ob="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function qf(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:me(t).some(({ballot:o})=>!o.isWritable)}function Kf(t){
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ee);if(!e||e.phase==="new"||n)return r;let s=ib(t,e),o=Ge([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===at(e)||a&&H(d)?{...F({...e,writer:o},i),log:[]}:a?F(eo(t,e,d),i):
-    F(Ia(e,o),i)}function ob(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=me(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Kf(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!ib(t,a.record)),s=Ge([e,...r.map(([,a])=>a.record)]),o=a=>!s||!at(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function ib({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Xf(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !Lt(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,rb),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Te(t).some(i=>O(t.servers.get(i),s-nb)))return{...h(e,sb,{servers:200}),again:100}}function zf(t){return t.order==="writer"||t.order==="allow\
-    -start"}function Qf(t,e){return!(e.order==="writer"&&!Lt(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
-    iter"?ab(t,e):k(e)}function ab(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(du(s,r.writer))return k(e);if(!cu(s,r.writer))return k(e,"The role of \
+    F(ka(e,o),i)}function ib(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=me(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Xf(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!ab(t,a.record)),s=Ge([e,...r.map(([,a])=>a.record)]),o=a=>!s||!at(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function ab({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function zf(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !Lt(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,sb),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Te(t).some(i=>O(t.servers.get(i),s-rb)))return{...h(e,ob,{servers:200}),again:100}}function Qf(t){return t.order==="writer"||t.order==="allow\
+    -start"}function Jf(t,e){return!(e.order==="writer"&&!Lt(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
+    iter"?db(t,e):k(e)}function db(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(cu(s,r.writer))return k(e);if(!lu(s,r.writer))return k(e,"The role of \
     the topology was changed by another request.");if(H(r)&&o!=="fenced")return k(e,bs);let i=d=>({...F(d,`role-${o}`),memory:{}});if(r.phase==="active")return o===
-    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Ia(r,s));let a=Lt(s)?n.isHead:o!=="active";return r.phase!=="r\
-    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?db(t,e)??i({...pr(n,r),writer:s}):r.load?.replaces?i(Ia(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function db(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=O(N(n),r.command?.sentAt??
+    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:ka(r,s));let a=Lt(s)?n.isHead:o!=="active";return r.phase!=="r\
+    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?cb(t,e)??i({...pr(n,r),writer:s}):r.load?.replaces?i(ka(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function cb(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=O(N(n),r.command?.sentAt??
     s);if(!(i?.master===o&&!i.loading))return r.command?Ye(r,"detaching from the bridge"):!i||i.loading?Ne(t,e,"The head is not running, or is loading its data."):Bt(
-    t,a=>({do:"set-feeder",number:a}))}function Ia({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function pr({epochRecord:t},e){let n=e.writer&&lu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var cb=4e3,em="The head has no link to the feeder (the process that imports data).";function tm(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=cb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    t,a=>({do:"set-feeder",number:a}))}function ka({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function pr({epochRecord:t},e){let n=e.writer&&uu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    epoch,writer:n}}var lb=4e3,tm="The head has no link to the feeder (the process that imports data).";function nm(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=lb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?k(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return k(i);if(!t.isHead&&gt(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return Ye({},"becoming the head");let c=lb(t,s,r);if(c)return k(i,c);let l=pb({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?k(i,"The order timed out."):l}function lb(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?ub(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:uu)}function ub(t,e,n){if(e.
+    riter"&&i.writer.migration))return Ye({},"becoming the head");let c=ub(t,s,r);if(c)return k(i,c);let l=fb({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?k(i,"The order timed out."):l}function ub(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?pb(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:pu)}function pb(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>at(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
     import would replace.`;let{writer:s}=e,o=Lt(s)?s:void 0,{servers:i}=t.plan,a=lr(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
     bs:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&qi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${qi(s)}.`}function pb(t,e){
-    if(zf(e))return Qf(t,e);switch(e.order){case"attach":return fb(t,e);case"record":return mb(t,e);case"promote":return hb(t,e);case"restore":return Of(t,e);case"r\
-    eplace":return Nf(t,e)}}function fb(t,e){let{record:n}=t;if(Lt(n.writer)&&!H(n))return Jf(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    ndby, and only the other site's data set.";if(n.order==="promote"&&qi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${qi(s)}.`}function fb(t,e){
+    if(Qf(e))return Jf(t,e);switch(e.order){case"attach":return mb(t,e);case"record":return hb(t,e);case"promote":return yb(t,e);case"restore":return Pf(t,e);case"r\
+    eplace":return Cf(t,e)}}function mb(t,e){let{record:n}=t;if(Lt(n.writer)&&!H(n))return Zf(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return k(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return om(n,{source:r,state:"loading"});return nm(t,e)??Jf(t,e)}function nm(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state!=="loading"||o.source!==r)return im(n,{source:r,state:"loading"});return rm(t,e)??Zf(t,e)}function rm(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Te(n).filter(u=>!o.has(u)),a=O(N(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
     a.replicas.some(p=>p.address===u),c=Te(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return Ne(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Jf(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    indexOf(c);return Ne(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Zf(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=O(N(n),t.receivedAt);return!d||d.loading?Ne(t,e,"The head is not running, or is loading its files."):Bt(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?k(e,"The head did not accept REPLICAOF."):i==="done"&&St(n,O(N(n),r.command.sentAt))?
-    k(e):Ye(r,"attaching")}function mb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(sm(r,e.load))===JSON.stringify(r))return nm(t,e)??k(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=O(N(n),s);if(!o||!ka(o))return Ne(t,e,em)}return om(r,e.load)}function hb(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return k(e,"The load is not complete.");if(!s.command){let l=O(N(n),o),u=l&&ka(l)?Zf(n,l,e.offset,o):em;if(u)return Ne(
-    t,e,u);let p=so(l?.keys??0,Aa(r));return p?k(e,p):Bt(t,f=>({do:"set-feeder",number:f}))}let i=O(N(n),s.command.sentAt);if(!i||St(n,i))return Ye(s,"detaching fro\
-    m the feeder");let a=Zf(n,i,e.offset,o);if(a)return k(e,a);let d=If(n,r.load,rm(n,i,e.offset,o)),c=pr(n,{...r,load:d,promotedOffset:e.offset});return{...F(c,"fe\
-    eder-request"),memory:s}}function Zf(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=rm(t,e,n,
-    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function rm(t,e,n,r){return Te(t).filter(
-    o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!ka(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function ka({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function sm(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function om(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:sm(t,e)}],needs:{},why:"saving",log:n}}var yb=3e4;function im(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Yf(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Pf(c));let l=Kf(Tf(c)),u=()=>r.hasOrdered("save-incarnation")?gb(l):l;a&&r.add("writer",qf(
-    u())),o?.phase==="promoting"?r.add("promotion",wb(u(),o)):o?.phase!=="active"&&r.add("phase",lf(u()));let p=r.add("feeder-order",tm(u(),e.feederOrder,r.nextNumber));
-    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",bb(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",Sb(l,e.feederLostAt))})}function am({
-    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&ba({incarnation:t})}function gb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
-    function Sb(t,e=t.now){let n=b(t);if(!t.isHead||!St(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<yb)return h(
+    k(e):Ye(r,"attaching")}function hb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(om(r,e.load))===JSON.stringify(r))return rm(t,e)??k(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=O(N(n),s);if(!o||!_a(o))return Ne(t,e,tm)}return im(r,e.load)}function yb(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return k(e,"The load is not complete.");if(!s.command){let l=O(N(n),o),u=l&&_a(l)?em(n,l,e.offset,o):tm;if(u)return Ne(
+    t,e,u);let p=so(l?.keys??0,Ma(r));return p?k(e,p):Bt(t,f=>({do:"set-feeder",number:f}))}let i=O(N(n),s.command.sentAt);if(!i||St(n,i))return Ye(s,"detaching fro\
+    m the feeder");let a=em(n,i,e.offset,o);if(a)return k(e,a);let d=kf(n,r.load,sm(n,i,e.offset,o)),c=pr(n,{...r,load:d,promotedOffset:e.offset});return{...F(c,"fe\
+    eder-request"),memory:s}}function em(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=sm(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function sm(t,e,n,r){return Te(t).filter(
+    o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!_a(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function _a({
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function om(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function im(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:om(t,e)}],needs:{},why:"saving",log:n}}var gb=3e4;function am(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=qf(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Tf(c));let l=Xf(If(c)),u=()=>r.hasOrdered("save-incarnation")?Sb(l):l;a&&r.add("writer",Kf(
+    u())),o?.phase==="promoting"?r.add("promotion",bb(u(),o)):o?.phase!=="active"&&r.add("phase",uf(u()));let p=r.add("feeder-order",nm(u(),e.feederOrder,r.nextNumber));
+    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Eb(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",vb(l,e.feederLostAt))})}function dm({
+    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Ea({incarnation:t})}function Sb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
+    function vb(t,e=t.now){let n=b(t);if(!t.isHead||!St(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<gb)return h(
     e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}
-    var vb=500;function wb(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",ee);if(t.promoteOrdered)
-    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||va(t,e.promotedIn))return F(
+    var wb=500;function bb(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",ee);if(t.promoteOrdered)
+    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||wa(t,e.promotedIn))return F(
     {...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===!1&&r.term.epoch>i,l=Ge([...n.peers.values()].map(u=>u.record));
-    return!c||n.peers.size===0?s:F({...d,phase:"receiving",writer:l},"promotion-superseded")}function bb(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
-    n.pending)return h(void 0,"not ordered");let s=O(N(t),r-vb),o={...h(void 0,"promoting",{own:20}),again:20};if(Z(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
+    return!c||n.peers.size===0?s:F({...d,phase:"receiving",writer:l},"promotion-superseded")}function Eb(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
+    n.pending)return h(void 0,"not ordered");let s=O(N(t),r-wb),o={...h(void 0,"promoting",{own:20}),again:20};if(Z(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
     return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (th\
     e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(St(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
-    isPending:void 0};return F(pr(t,{...e,writer:i}),"manual-promotion")}function dm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
+    isPending:void 0};return F(pr(t,{...e,writer:i}),"manual-promotion")}function cm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
     let s=r?.term??me(t).find(({isLeading:i})=>i)?.term,o=W(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,
-    configEpoch:s.epoch}}}var Eb=1e3,Rb=1e3,cm=3e4,Ab=8,oo=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Mb();names=[];reasons=[];again=Eb;nextNumber=()=>(this.numbers++,
+    configEpoch:s.epoch}}}var Rb=1e3,Ab=1e3,lm=3e4,Mb=8,oo=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=xb();names=[];reasons=[];again=Rb;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
     needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
     reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-o>=Rb&&e-a>=cm,c=e-(i[0]?.at??s)>=cm;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).
-    slice(0,Ab-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
-    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new _a(e,n,s,r,l,a,o,i)}},_a=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
+    d=e-o>=Ab&&e-a>=lm,c=e-(i[0]?.at??s)>=lm;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).
+    slice(0,Mb-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
+    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new Na(e,n,s,r,l,a,o,i)}},Na=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
     needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
-    this.names.map((e,n)=>[e,this.reasons[n]]))}};function Mb(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var xb=1e4,Ob=3e3;function lm(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Lb(t,e):Tb(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
-    el in this pod"}}function Pb(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<um?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
+    this.names.map((e,n)=>[e,this.reasons[n]]))}};function xb(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Ob=1e4,Pb=3e3;function um(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Db(t,e):Ib(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
+    el in this pod"}}function Tb(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<pm?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
      was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
-    g("sentinel-killed",{limitMs:Xr,reason:"unresponsive"})]}}function Tb(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Xr)return Pb(t,e);let d=L(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    g("sentinel-killed",{limitMs:Xr,reason:"unresponsive"})]}}function Ib(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Xr)return Tb(t,e);let d=L(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
     orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.saved.patient?300:1e3}:
     {nearest:300,replicas:1e3},u={sentinel:e.sentinel,saved:e.saved,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&(u.orders.
-    push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.saved.patient&&Ib(t,d,c,u),{memory:u.sentinel===e.sentinel&&u.saved===
-    e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:l,why:u.why,log:u.log}}function Ib(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
-    sentinel,a=!e.met&&_b(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
-    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=xb;if(a||!(e.met||d)){r.needs.servers=1e3,a&&kb(s,r);return}r.saved={...r.
+    push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.saved.patient&&kb(t,d,c,u),{memory:u.sentinel===e.sentinel&&u.saved===
+    e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:l,why:u.why,log:u.log}}function kb(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
+    sentinel,a=!e.met&&Nb(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
+    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=Ob;if(a||!(e.met||d)){r.needs.servers=1e3,a&&_b(s,r);return}r.saved={...r.
     saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel\
-     did not reach the master within its startup grace period"}function kb(t,e){let{masterRepliesSince:n,reconnectAfter:r=Ob}=e.sentinel;n===void 0?e.sentinel={...e.
+     did not reach the master within its startup grace period"}function _b(t,e){let{masterRepliesSince:n,reconnectAfter:r=Pb}=e.sentinel;n===void 0?e.sentinel={...e.
     sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
-    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function _b({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
-    e-(r.answeredAt??-1/0)<2500}var um=5e3,Nb=1e4,Cb=500;function Lb(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<um?{memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?pm(t,e,r.master,r,[g("sentinel-state-restored",{master:r.
-    master,epoch:r.configEpoch})]):Db(t,io(e,{adoptingSince:o,startedAt:void 0}),o)}function Db(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<
-    o,a=Math.max(n,r-2e3),d=Bb(t,i?a:o??n);if(d.asking!==void 0)return i?Na(e):Ca(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),l=c.answered===
-    0?$b(d):void 0;if(l!==void 0)return Ca(e,l,{sentinels:500});let u=Fb(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);
-    if(f&&i)return Na(io(e,{adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Nb)+1e3;return{...Na(io(e,{adopted:u,seesDown:p,heldUntil:r+m})),
-    log:[g("sentinel-start-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return jb(t,io(e,Wb),u,c.answered)}function Fb(t,{master:e,epoch:n}){return e!==
-    void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function $b({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and \
-    the other Sentinels do not accept each other's certificates":void 0}function jb(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,
-    leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return pm(
-    t,e,n?.master??o.servers[0],a,d)}function io(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Ca(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}
-    function Na(t){return Ca(t,"delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Cb})}function Bb(t,e){let n={denied:0,untrusted:0,
+    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Nb({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
+    e-(r.answeredAt??-1/0)<2500}var pm=5e3,Cb=1e4,Lb=500;function Db(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<pm?{memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?fm(t,e,r.master,r,[g("sentinel-state-restored",{master:r.
+    master,epoch:r.configEpoch})]):Fb(t,io(e,{adoptingSince:o,startedAt:void 0}),o)}function Fb(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<
+    o,a=Math.max(n,r-2e3),d=Wb(t,i?a:o??n);if(d.asking!==void 0)return i?Ca(e):La(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),l=c.answered===
+    0?jb(d):void 0;if(l!==void 0)return La(e,l,{sentinels:500});let u=$b(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);
+    if(f&&i)return Ca(io(e,{adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Cb)+1e3;return{...Ca(io(e,{adopted:u,seesDown:p,heldUntil:r+m})),
+    log:[g("sentinel-start-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Bb(t,io(e,Ub),u,c.answered)}function $b(t,{master:e,epoch:n}){return e!==
+    void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function jb({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and \
+    the other Sentinels do not accept each other's certificates":void 0}function Bb(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,
+    leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return fm(
+    t,e,n?.master??o.servers[0],a,d)}function io(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function La(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}
+    function Ca(t){return La(t,"delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Lb})}function Wb(t,e){let n={denied:0,untrusted:0,
     someUnreached:!1,seesDown:!1};for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=L(s,e);if(o)n.seesDown||=o.subjectivelyDown||
     o.objectivelyDown||o.failoverInProgress;else if(de(s,t.now))n.someUnreached=!0;else if(Be(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?
-    n.untrusted++:n.denied++;else if(s?.contact!=="refused"||s.askedAt<e)return{...n,asking:r}}return n}var Wb={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};
-    function pm(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{
+    n.untrusted++:n.denied++;else if(s?.contact!=="refused"||s.askedAt<e)return{...n,asking:r}}return n}var Ub={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};
+    function fm(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{
     ...e.sentinel,startedAt:t.now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],
-    needs:{},why:"starting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Ub=5e3,fm=1500,Hb=500;function mm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(ao,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
-    if(i>=r.since&&s-i<Ub)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(ao,`${o.fault}`);let a=n&&Vb(t,n),d=o.there&&o.fault!==void 0&&
-    n?.choice?.position.epoch!==0;if(!n||!(xt(n)&&!d||a!==void 0||!x(t)))return{...h(ao,La,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-fm);
-    if(a!==void 0&&o.snapshot&&!c&&s-r.since<Hb)return{...h(ao,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:wf(t,c),
+    needs:{},why:"starting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Hb=5e3,mm=1500,Vb=500;function hm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(ao,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
+    if(i>=r.since&&s-i<Hb)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(ao,`${o.fault}`);let a=n&&Gb(t,n),d=o.there&&o.fault!==void 0&&
+    n?.choice?.position.epoch!==0;if(!n||!(xt(n)&&!d||a!==void 0||!x(t)))return{...h(ao,Da,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-mm);
+    if(a!==void 0&&o.snapshot&&!c&&s-r.since<Vb)return{...h(ao,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:bf(t,c),
     p=et(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
     fault&&`damaged-file (${o.fault})`},m=[xt(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",{},u)),{...h(
-    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var La="there is no master yet",ao={};function Vb(t,e){let n=Ot(e)?.master,r=W(t,n);if(r===void 0||
-    n===e.ordinal)return;let s=O(t.servers.get(r),t.now-fm);return z(t,n)?.isLeading||s?.role==="master"?r:void 0}var hm="/switchover";var Fa=3e3,gm=100,Gb=1e3,Yb=5e3,qb=150,Kb=15e3,Xb=3,zb=38e3,Qb=1500,Jb=4;function Sm(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.
+    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Da="there is no master yet",ao={};function Gb(t,e){let n=Ot(e)?.master,r=W(t,n);if(r===void 0||
+    n===e.ordinal)return;let s=O(t.servers.get(r),t.now-mm);return z(t,n)?.isLeading||s?.role==="master"?r:void 0}var ym="/switchover";var $a=3e3,Sm=100,Yb=1e3,qb=5e3,Kb=150,Xb=15e3,zb=3,Qb=38e3,Jb=1500,Zb=4;function vm(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.
     state!=="absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&x(t),f=(S,E)=>{let w=u?.
-    term.epoch??0;return ym(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=nE(
-    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):$a(d,{id:r.id,outcome:"refused",reason:S})}if(c)return ym(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
-    "pod-stopping"):Zb(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&ua(t,u.term.epoch)?d.downSince??
-    i:void 0,v=tE(t,u,y);return v?f(v):h(y===d.downSince?d:{...d,downSince:y},"no switchover")}function Zb(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
-    epoch&&n.server==="running")&&r<Fa?qe(e,"waiting for the election",{}):n&&r<t.plan.grace-zb&&eE(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:
-    Em(t,h(e,"not master"))}function eE(t,e){let{servers:n,minReplicas:r}=t.plan,s=Z(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
-    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function tE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&Z(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=L(a,s-Qb);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function vm({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    term.epoch??0;return gm(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=rE(
+    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):ja(d,{id:r.id,outcome:"refused",reason:S})}if(c)return gm(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
+    "pod-stopping"):eE(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&pa(t,u.term.epoch)?d.downSince??
+    i:void 0,v=nE(t,u,y);return v?f(v):h(y===d.downSince?d:{...d,downSince:y},"no switchover")}function eE(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
+    epoch&&n.server==="running")&&r<$a?qe(e,"waiting for the election",{}):n&&r<t.plan.grace-Qb&&tE(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:
+    Rm(t,h(e,"not master"))}function tE(t,e){let{servers:n,minReplicas:r}=t.plan,s=Z(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function nE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    if(i&&Z(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=L(a,s-Jb);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function wm({current:t},e){if(!(!t||t.phase==="preflight"||e.
     ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function fr({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function nE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    void 0||e!==void 0}function rE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function ym(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?oE(t,d,r):r?.isLeading?n.phase==="preflight"?rE(t,d):n.
-    phase==="catch-up"?sE(t,d,o):n.phase==="votes"&&s?qe({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<Fa?qe(d,"starting \
-    the election",{}):dt(t,d,"too few Sentinels or agents are reachable for an election"):dt(t,d,"the server has exited")}function rE(t,e){let{now:n,plan:r}=t,{current:s}=e,
-    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<Fa?qe(S,v,{own:20,servers:20,sentinels:20}):dt(t,e,v),c=N(t),l=O(c,o);if(!c||!l)return d("the master does not reply");
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function gm(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?iE(t,d,r):r?.isLeading?n.phase==="preflight"?sE(t,d):n.
+    phase==="catch-up"?oE(t,d,o):n.phase==="votes"&&s?qe({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<$a?qe(d,"starting \
+    the election",{}):dt(t,d,"too few Sentinels or agents are reachable for an election"):dt(t,d,"the server has exited")}function sE(t,e){let{now:n,plan:r}=t,{current:s}=e,
+    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<$a?qe(S,v,{own:20,servers:20,sentinels:20}):dt(t,e,v),c=N(t),l=O(c,o);if(!c||!l)return d("the master does not reply");
     if(i&&s.elections===0){let v=_(t,o);if(v.answered<C(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)
-    return dt(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=gm?s.checkpoint:{offset:l.
-    offset,at:c.infoAt},m=wm(t,s).map(v=>bm(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
+    return dt(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=Sm?s.checkpoint:{offset:l.
+    offset,at:c.infoAt},m=bm(t,s).map(v=>Em(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
     {...e,current:{...s,checkpoint:p}})}return{...qe({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[g("switchover-started",{from:r.me,
-    reason:a})]}}function wm({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function bm(t,e,n,r,s){let o=`server ${e}`,
+    reason:a})]}}function bm({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Em(t,e,n,r,s){let o=`server ${e}`,
     i=t.servers.get(t.plan.servers[e]),a=O(i,r);if(!a||Be(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
-    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=z(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${gm} ms behind the mast\
-    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function sE(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:O(N(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=wm(t,s),c=d.find(u=>bm(t,u,o,n,o.offset)===void 0),l=d.find(u=>z(
-    t,u)?.canServe&&z(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=qb))return qe({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
-    {})}let a=s.cause==="pod-stopping"||n===void 0?Yb:Gb;return i<a?qe(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):dt(t,e,`the replica di\
-    d not catch up within ${a/1e3} s`)}function oE(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
-    if(S>=Xb)return dt(t,e,"this server was elected again");let{cause:E,request:w}=i;return qe({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
+    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=z(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${Sm} ms behind the mast\
+    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function oE(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:O(N(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=bm(t,s),c=d.find(u=>Em(t,u,o,n,o.offset)===void 0),l=d.find(u=>z(
+    t,u)?.canServe&&z(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=Kb))return qe({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
+    {})}let a=s.cause==="pod-stopping"||n===void 0?qb:Yb;return i<a?qe(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):dt(t,e,`the replica di\
+    d not catch up within ${a/1e3} s`)}function iE(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
+    if(S>=zb)return dt(t,e,"this server was elected again");let{cause:E,request:w}=i;return qe({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
     "trying again",{})}let c=W(t,d),l=_(t,i.since),u=l.epoch>i.epoch&&l.votes>=C(o.sentinels.length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===
-    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?dt(t,e,"the server has exited"):r-i.since>=Kb?dt(t,e,"the election did no\
+    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?dt(t,e,"the server has exited"):r-i.since>=Xb?dt(t,e,"the election did no\
     t finish in time"):qe({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
-    return dt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?$a(y,{id:f.id,outcome:"switched",master:d,
+    return dt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?ja(y,{id:f.id,outcome:"switched",master:d,
     writesPausedMs:m}):qe(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function dt(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
-    "aborted":"refused";if(e.request)return $a(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
-    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Em(t,{...h(n,r),log:i})}function Em(t,e){return{...e,memory:{...e.memory,stopping:{
-    run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:vf(t)}]}}function $a(t,e){let n=[e,...t.results??[]].slice(0,Jb),r=e.outcome==="switched"?[]:[g(`swi\
-    tchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function qe(t,e,n){return{...h(t,e,n),again:20}}function ja(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Oe,role:{}},failover:{},switchover:{},announcement:{},
+    "aborted":"refused";if(e.request)return ja(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
+    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Rm(t,{...h(n,r),log:i})}function Rm(t,e){return{...e,memory:{...e.memory,stopping:{
+    run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:wf(t)}]}}function ja(t,e){let n=[e,...t.results??[]].slice(0,Zb),r=e.outcome==="switched"?[]:[g(`swi\
+    tchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function qe(t,e,n){return{...h(t,e,n),again:20}}function Ba(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Oe,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{hadDataRecorded:!1},
-    downAfter:{},busyLoop:{everyMs:xi,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function Rm(t,e){let n=new oo(e.numbers),r={...e};r.receiving=im(t,r.receiving,r.member.report,n);let s=am(t);s||(t.plan.hasServer&&(iE(t,r,n),aE(t,r,n)),cE(t,r,
-    n));let o=s?n.reasonOf("phase"):lE(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function iE(t,e,n){let{nextNumber:r}=n,
-    {report:s}=e.member;e.pause=Ta(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",hf(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
-    on",a={own:s,isFenced:e.saved.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",Sm(t,e.switchover,a));let d=Bf(t,e.member);if(d&&s){let m={member:d,
-    own:s,switchover:vm(e.switchover,s),isNodeLost:no(e.nodeLoss)},{failover:y,ballot:v,choice:S}=n.add("failover",ef(t,e.failover,m,n));e.failover=y,(v||S)&&(d={...d,
-    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=ur(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=Wf(t,e.member,
-    d,{pausedAt:o,isStopping:c,isUnloaded:l,hasLostFile:u},n),e.start=n.add("start",Xf(t,e.start)??mm(t,e.start,d));let{report:p}=e.member;if(!p)return;n.add("force\
-    d-promotion",Gp(t,p)),e.announcement=n.add("announcement",Lp(t,e.announcement,p));let f=Dp(t,e.sentinelPromotion,p,r);e.sentinelPromotion=n.add("sentinel-promot\
-    ion",f)}function aE(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.saved,seenAsMaster:!1,
-    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||fr(e.switchover);Object.assign(e,n.add("fence",sf(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
-    {lease:d,mustFence:c}=n.add("lease",mf(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.saved={...e.saved,fenced:!0}),e.pause=n.add("pause",Vf(t,e.pause,dE(e),r));let l=e.
+    downAfter:{},busyLoop:{everyMs:xi,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function Am(t,e){let n=new oo(e.numbers),r={...e};r.receiving=am(t,r.receiving,r.member.report,n);let s=dm(t);s||(t.plan.hasServer&&(aE(t,r,n),dE(t,r,n)),lE(t,r,
+    n));let o=s?n.reasonOf("phase"):uE(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function aE(t,e,n){let{nextNumber:r}=n,
+    {report:s}=e.member;e.pause=Ia(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",yf(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
+    on",a={own:s,isFenced:e.saved.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",vm(t,e.switchover,a));let d=Wf(t,e.member);if(d&&s){let m={member:d,
+    own:s,switchover:wm(e.switchover,s),isNodeLost:no(e.nodeLoss)},{failover:y,ballot:v,choice:S}=n.add("failover",tf(t,e.failover,m,n));e.failover=y,(v||S)&&(d={...d,
+    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=ur(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=Uf(t,e.member,
+    d,{pausedAt:o,isStopping:c,isUnloaded:l,hasLostFile:u},n),e.start=n.add("start",zf(t,e.start)??hm(t,e.start,d));let{report:p}=e.member;if(!p)return;n.add("force\
+    d-promotion",Yp(t,p)),e.announcement=n.add("announcement",Dp(t,e.announcement,p));let f=Fp(t,e.sentinelPromotion,p,r);e.sentinelPromotion=n.add("sentinel-promot\
+    ion",f)}function dE(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.saved,seenAsMaster:!1,
+    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||fr(e.switchover);Object.assign(e,n.add("fence",of(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
+    {lease:d,mustFence:c}=n.add("lease",hf(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.saved={...e.saved,fenced:!0}),e.pause=n.add("pause",Gf(t,e.pause,cE(e),r));let l=e.
     pause.mayBePaused;l!==e.saved.paused&&(e.saved={...e.saved,paused:l});let u=s?.isLeading&&!l?s.term.epoch:void 0,p={maintenance:e.maintenance,saved:e.saved};Object.
-    assign(e,n.add("maintenance",Mf(t,p,u)));let f=n.add("restart",bf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:ur(
-    t,f),hasLostFile:ro(t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",el(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&
-    (e.incarnationId=n.add("incarnation-id",pf(t,e.incarnationId)))}function dE({switchover:t,member:e,saved:n}){return fr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
-    "fenced":void 0}function cE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,
-    orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",jp(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.
-    isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):lm(dm(t),r);Object.
-    assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={isPatient:o,isMaster:i,isNodeLost:no(e.nodeLoss)};e.downAfter=n.add("down-after",Xc(t,e.downAfter,
-    a)),e.busyLoop=n.add("busy-loop",tl(t,e.busyLoop))}function lE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(
-    t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==La)return n.reasonOf("start");if(!(!r&&
-    !mr(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function mr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var uE=5e3;function Am(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-uE,n??t.server.since),
-    o=We(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=C(t.plan.sentinels.length)}var pE=250,co=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
+    assign(e,n.add("maintenance",xf(t,p,u)));let f=n.add("restart",Ef(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:ur(
+    t,f),hasLostFile:ro(t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",tl(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&
+    (e.incarnationId=n.add("incarnation-id",ff(t,e.incarnationId)))}function cE({switchover:t,member:e,saved:n}){return fr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
+    "fenced":void 0}function lE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,
+    orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",Bp(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.
+    isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):um(cm(t),r);Object.
+    assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={isPatient:o,isMaster:i,isNodeLost:no(e.nodeLoss)};e.downAfter=n.add("down-after",zc(t,e.downAfter,
+    a)),e.busyLoop=n.add("busy-loop",nl(t,e.busyLoop))}function uE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(
+    t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Da)return n.reasonOf("start");if(!(!r&&
+    !mr(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function mr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var pE=5e3;function Mm(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-pE,n??t.server.since),
+    o=We(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=C(t.plan.sentinels.length)}var fE=250,co=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
     this.nonce=e.randomId(),this.observed={mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,record:c,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:gt(n),attached:St(n,b(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
@@ -1400,262 +1400,264 @@ data:
     r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
     watches.clear(),this.peers.clear(),r;for(let s of un(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
-    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+pE),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
+    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+fE),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
     id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var lo=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var mn=5e3,Ba=200,fE=3,hn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var mn=5e3,Wa=200,mE=3,hn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?fE:this.reconnectDelay(r),i=()=>Math.max(ht(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?mE:this.reconnectDelay(r),i=()=>Math.max(ht(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=mn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
     connectingSince!==void 0){let i=this.connectingSince+mn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+mn}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??Ba}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    props.reconnectDelay?.(e)??Wa}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
     connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<mn))return this.connectingSince+
     mn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<mn){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=mE(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=hE(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function mE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var hr=Number.NEGATIVE_INFINITY;function Mm(){return{contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:hr}}function xm(){return{
-    contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:hr,vote:void 0,replicas:void 0,replicasAt:hr}}function Om({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var uo=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(
+    function hE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var hr=Number.NEGATIVE_INFINITY;function xm(){return{contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:hr}}function Om(){return{
+    contact:"unknown",askedAt:hr,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:hr,vote:void 0,replicas:void 0,replicasAt:hr}}function Pm({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var uo=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(
     r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),
     this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
     let{own:e,confirmSeen:n}=this;if(e===void 0)return;let[r,s]=e.seen.askedAt>=n.askedAt?[e.seen,n]:[n,e.seen];if(r.busySince!==void 0)return Math.min(r.busySince,
     s.busySince??r.busySince)}get awaitsLocalReply(){return this.own?.seen.pendingSince!==void 0||this.confirmSeen.pendingSince!==void 0}get isLocalConnected(){return this.
     own?.isConnected===!0}setLocalProcess({state:e,since:n}){e!==this.ownProcess.state&&e==="running"&&(this.confirmed=void 0),this.ownProcess={state:e,since:n}}expireServer(e){
-    this.serverPollers[this.props.plan.servers.indexOf(e)]?.expire("info")}expireNearest(){this.nearest?.expire("view"),this.props.changed()}want(e,n){return Math.min(
-    this.scheduleServers(e,n),this.scheduleSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.POSITIVE_INFINITY;
-    for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.serverPollers)
-    i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",r,s)))):n!==void 0&&
-    (o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.POSITIVE_INFINITY;
-    for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Pm(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?Pm(e.replicas,e.allReplicas):
-    e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",
-    e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Mm();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new hn(
-    {connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.
-    localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{
-    let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});return new hn({connection:a=>n.toServer(e.
-    me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{
-    plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=xm();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;return new hn({connection:c=>r.toSentinel(
-    e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??(d?50:Ba)})}localDelay(e){return Om(
-    this.ownProcess,this.goneSince,e)}};function Pm(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var po=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var fo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=sl(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
+    this.serverPollers[this.props.plan.servers.indexOf(e)]?.expire("info")}expireNearest(){this.nearest?.expire("view"),this.nearest?.want("view",0,this.props.now())}want(e,n){
+    return Math.min(this.scheduleServers(e,n),this.scheduleSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.
+    POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
+    serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
+    r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Tm(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    Tm(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&
+    (s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=xm();this.servers.set(e,a);let d=n.
+    hasServer&&e===n.me,c=new hn({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{
+    connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.
+    props,i=n.confirmQuery(a=>{let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});return new hn({
+    connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.localDelay(
+    a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Om();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;return new hn(
+    {connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??(d?50:
+    Wa)})}localDelay(e){return Pm(this.ownProcess,this.goneSince,e)}};function Tm(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var po=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var fo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=ol(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
     return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var mo=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new po(
     d,c),this.peers=new uo({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new co(e.incarnation,()=>this.observed,
     d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,confirmed:void 0,
-    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=ja(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new fo;leases=new lo;agents=new Map;isDue=!1;pollAt=Number.
+    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Ba(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new fo;leases=new lo;agents=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.onRenewal(e),n?this.isDue||
     this.sleep(e):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.
-    now()});let{plan:r,epochRecord:s}=this.observed;r.holdsReplies&&r.detectNodeLoss&&e.ordinal===s?.term.master&&this.leaseRenewed(),n&&this.changed()}agentDisconnected(e){
-    this.agents.delete(e)&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.
-    host.clock.now()}},this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=Rm}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.
-    realNow();let i=Math.min(e.observe(r,o),s.tick(o));s.setLocalProcess(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.
-    busySince,r.lease=this.leases.lease;let a=n(r,this.memory);this.decision=a;let{report:d}=a.memory.member,c=d!==void 0&&d!==this.memory.member.report;this.memory=
-    a.memory,c&&(e.publish(d),this.changed());for(let l of a.log)e.log(l);for(let l of a.orders)this.execute(l);e.persist(this.memory.saved,r),e.decided(),this.scheduler.
-    decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.poll(o)}execute(e){e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-fee\
-    der"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=
-    !0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,r&&(n.epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(
-    n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,
-    this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.
-    wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):
-    this.runOnce()}};var ho=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
+    now()});let{plan:r,epochRecord:s}=this.observed;r.holdsReplies&&r.detectNodeLoss&&e.ordinal===s?.term.master&&this.leaseRenewed(),n&&!this.canWait(e)&&this.changed()}canWait({
+    ballot:e,term:n,choice:r,position:s,server:o}){let i=this.memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===
+    e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(
+    e)&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.host.clock.now()}},
+    this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=Am}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.realNow();let i=Math.
+    min(e.observe(r,o),s.tick(o));s.setLocalProcess(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.busySince,r.lease=this.
+    leases.lease;let a=n(r,this.memory);this.decision=a;let{report:d}=a.memory.member,c=d!==void 0&&d!==this.memory.member.report;this.memory=a.memory,c&&(e.publish(
+    d),!this.canWait(d)&&this.memory.member.role.pending===void 0&&this.changed());for(let l of a.log)e.log(l);for(let l of a.orders)this.execute(l);e.persist(this.
+    memory.saved,r),e.decided(),this.scheduler.decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.poll(o)}execute(e){e.do==="save-incarnation"?this.incarnation?.
+    save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):this.props.host.execute(e)}saveRecord(e){
+    let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,r&&(n.epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,
+    r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.
+    props,r=Math.min(this.pollAt,this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.
+    clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.
+    peers.awaitsLocalReply)?this.poll(e):this.runOnce()}};var ho=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var Tm=require("node:http");var SE=250,vE=3e3,yo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+vE,this.connect()}context;address;downAt;connect(){(0,Tm.request)(
-    {...this.address,path:Ol,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),SE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Wt=require("node:fs/promises"),wo=require("node:path");var wE=6e4,bE=5e3,EE=1e3,RE=500,go=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return e>=this.dueAt&&(this.dueAt=ht(e,this.aheadMs===void 0?bE:wE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=AE(r,s);let o=Math.abs(this.aheadMs??0)>=aa;o!==this.isSkewed&&n(o?g("clock-skew\
+    void 0&&this.redis.order("check",e)}catch{}}};var Im=require("node:http");var vE=250,wE=3e3,yo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+wE,this.connect()}context;address;downAt;connect(){(0,Im.request)(
+    {...this.address,path:Pl,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
+    ()=>this.connect(),vE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Wt=require("node:fs/promises"),wo=require("node:path");var bE=6e4,EE=5e3,RE=1e3,AE=500,go=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return e>=this.dueAt&&(this.dueAt=ht(e,this.aheadMs===void 0?EE:bE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=ME(r,s);let o=Math.abs(this.aheadMs??0)>=da;o!==this.isSkewed&&n(o?g("clock-skew\
     ed",{aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
     let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ae(a).get("server_time_usec"))/1e3,
-    c=i>=s&&i-s<=RE;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},EE)})}};function AE(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
-    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var ME=6e4,xE=65536,So=class{constructor(e,n,r){this.context=
-    e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new B(ME);tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){
-    let{settings:e,log:n}=this.context,r=M((0,wo.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=s-xE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,
+    c=i>=s&&i-s<=AE;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},RE)})}};function ME(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
+    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var xE=6e4,OE=65536,So=class{constructor(e,n,r){this.context=
+    e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new B(xE);tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){
+    let{settings:e,log:n}=this.context,r=M((0,wo.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=s-OE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,
     isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;
-    if(d!==void 0)try{this.redis.order("limit",d)}catch{}}},OE=/^replaced-|\.(damaged|incomplete|torn)$/,vo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){
-    return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Wt.statfs)(this.folder).catch(()=>{}),n=await PE((0,wo.join)(this.folder,"re\
-    dis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};async function PE(t){let e=(await(0,Wt.readdir)(t).catch(()=>[])).
-    filter(n=>OE.test(n)).sort();return{names:e,bytes:await Im(t,e)}}async function Im(t,e){let n=0;for(let r of e){let s=(0,wo.join)(t,r),o=await(0,Wt.lstat)(s).catch(
-    ()=>{});n+=o?.isDirectory()?await Im(s,await(0,Wt.readdir)(s).catch(()=>[])):o?.size??0}return n}var yn=require("node:crypto"),_m=require("node:events"),Eo=require("node:net");var TE=200,IE=1e3,kE=4e3,_E=16384,NE=256,km=16,CE=/^[0-9a-f]{32}$/,bo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new B(
-    Qt);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,Eo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=NE,await(0,_m.once)(
+    if(d!==void 0)try{this.redis.order("limit",d)}catch{}}},PE=/^replaced-|\.(damaged|incomplete|torn)$/,vo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){
+    return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Wt.statfs)(this.folder).catch(()=>{}),n=await TE((0,wo.join)(this.folder,"re\
+    dis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};async function TE(t){let e=(await(0,Wt.readdir)(t).catch(()=>[])).
+    filter(n=>PE.test(n)).sort();return{names:e,bytes:await km(t,e)}}async function km(t,e){let n=0;for(let r of e){let s=(0,wo.join)(t,r),o=await(0,Wt.lstat)(s).catch(
+    ()=>{});n+=o?.isDirectory()?await km(s,await(0,Wt.readdir)(s).catch(()=>[])):o?.size??0}return n}var yn=require("node:crypto"),Nm=require("node:events"),Eo=require("node:net");var IE=200,kE=1e3,_E=4e3,NE=16384,CE=256,_m=16,LE=/^[0-9a-f]{32}$/,bo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new B(
+    Qt);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,Eo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=CE,await(0,Nm.once)(
     this.server.listen({port:this.props.port,host:e}),"listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){return this.heartbeats.startIfDue(
     e)&&!this.masterHeartbeats&&this.heartbeat(Qt),this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.masterHeartbeats??=
     setInterval(()=>this.heartbeat($n),$n).unref():(clearInterval(this.masterHeartbeats),this.masterHeartbeats=void 0);for(let n of this.sessions)n.send(this.payload)}close(){
     this.isClosed=!0,clearInterval(this.masterHeartbeats),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}heartbeat(e){for(let n of this.sessions)
     n.heartbeat(e)}dial(e){if(this.isClosed)return;let n=(0,Eo.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.
-    destroy(),IE).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),TE).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Wa(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=LE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    destroy(),kE).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),IE).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Ua(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=DE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
-    Wa=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
+    Ua=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,yn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(e){this.silentMs+=e,this.silentMs>kE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>_E)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(CE.
+    `)}heartbeat(e){this.silentMs+=e,this.silentMs>_E?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>NE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(LE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,yn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
-    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+km){let i=Array.from({length:km},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
+    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+_m){let i=Array.from({length:_m},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,yn.createHmac)("sha256",i).update(o).digest("base64url"))}};function LE(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,yn.createHmac)("sha256",i).update(o).digest("base64url"))}};function DE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||
-    !e(r))throw new Error("the report is invalid");return n}var DE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],FE=1e3,$E=1e4,Ro=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    !e(r))throw new Error("the report is invalid");return n}var FE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],$E=1e3,jE=1e4,Ro=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new fe({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
-    FE:$E,r=ht(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),ht(e,n))}};
-    function Nm(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:In(n,s),endpointOf:o,
-    now:()=>i.now()};return new Ro(a,DE,e)}function Cm(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Ro(Ie(t,n.local,"lease-events"),[Tn],o=>{jE(o,r.servers,
-    s)&&e()})}function jE(t,e,n){let[,r,s]=t;return r===Tn&&typeof s=="string"&&e.includes(n.canonical(s))}var Lm=require("node:crypto"),Ao=require("node:fs"),Ua=require("node:path");var Mo="switchover.json";function Dm(t,e){let n=(0,Ua.join)(t,Mo),r=(0,Ao.existsSync)(n)?M(n):void 0;if(r!==void 0)try{X(n);let s=JSON.parse(r);return Number.isSafeInteger(
-    s.unixMs)?{...Ha(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Ha(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
-    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function xo(t,e){let n=(0,Ua.join)(
-    t,Mo),r=`${n}.${(0,Lm.randomUUID)()}`;De(r,JSON.stringify({...e,unixMs:Date.now()}));try{return(0,Ao.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{
-    X(r)}}var Fm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function $m(t){let e=o=>ie(t,o,0),n=(o,i)=>ie(Mn(t.
+    $E:jE,r=ht(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),ht(e,n))}};
+    function Cm(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:In(n,s),endpointOf:o,
+    now:()=>i.now()};return new Ro(a,FE,e)}function Lm(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Ro(Ie(t,n.local,"lease-events"),[Tn],o=>{BE(o,r.servers,
+    s)&&e()})}function BE(t,e,n){let[,r,s]=t;return r===Tn&&typeof s=="string"&&e.includes(n.canonical(s))}var Dm=require("node:crypto"),Ao=require("node:fs"),Ha=require("node:path");var Mo="switchover.json";function Fm(t,e){let n=(0,Ha.join)(t,Mo),r=(0,Ao.existsSync)(n)?M(n):void 0;if(r!==void 0)try{X(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    s.unixMs)?{...Va(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Va(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function xo(t,e){let n=(0,Ha.join)(
+    t,Mo),r=`${n}.${(0,Dm.randomUUID)()}`;De(r,JSON.stringify({...e,unixMs:Date.now()}));try{return(0,Ao.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{
+    X(r)}}var $m=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function jm(t){let e=o=>ie(t,o,0),n=(o,i)=>ie(Mn(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&r(/^db\d+$/,"expires")>0,keys:r(
     /^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_last_write_status")==="err",hasAofRewriteFailed:t.
     get("aof_last_bgrewrite_status")==="err",hasSnapshotFailed:t.get("rdb_last_bgsave_status")==="err",counters:{commands:e("total_commands_processed"),commandSeconds:r(
     /^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hits"),misses:e("keyspace_misses"),evictedKeys:e(
     "evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmdstat_subscribe","rejected_calls"),"maxmemory-cli\
-    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Wm=6e4,jm=Wm+1e4,Bm=5e3,BE=500,gn=1500,WE=["SET",At,"","XX"],Va=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
+    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Um=6e4,Bm=Um+1e4,Wm=5e3,WE=500,gn=1500,UE=["SET",At,"","XX"],Ga=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
     counters,o=s!==void 0&&r.commands<s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=
-    o?[]:this.baselines.filter(i=>n-i.at<jm),n-(this.baselines.at(-1)?.at??-1/0)>=Bm&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
-    at>jm)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Bm)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?yp(s.counters,
+    o?[]:this.baselines.filter(i=>n-i.at<Bm),n-(this.baselines.at(-1)?.at??-1/0)>=Wm&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
+    at>Bm)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Wm)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?gp(s.counters,
     r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}},Oo=class{constructor(e,n,r){this.context=e;
-    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Va;refusal;changedUsers=[];firstPermissions=new Map;readings=new B(Wm);refreshing;refreshedAt=-1/0;tick(e){
+    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Ga;refusal;changedUsers=[];firstPermissions=new Map;readings=new B(Um);refreshing;refreshedAt=-1/0;tick(e){
     return this.link?(this.readings.startIfDue(e)&&this.read(),this.readings.due):1/0}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    BE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...Fm],gn);
-    if(e?.kind!=="reply")return;let n=$m(Ae(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){
+    WE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...$m],gn);
+    if(e?.kind!=="reply")return;let n=jm(Ae(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){
     let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],gn);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.
-    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(xc));this.changedUsers=(o?[]:je(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
+    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(Oc));this.changedUsers=(o?[]:je(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
     i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
     firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
     get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new fe(Ie(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(WE,gn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
+    this.context.settings.local,"test-write")),n=await e.request(UE,gn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
     n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Fe(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],gn),[n]=e?.kind==="reply"?ps(Zt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var UE=["failover-completed","promotion-announced"],Po=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){UE.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    "LIST"],gn),[n]=e?.kind==="reply"?ps(Zt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var HE=["failover-completed","promotion-announced"],Po=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){HE.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Um=5e3,HE=1e4,VE=100,GE=1e3,To=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Hm=5e3,VE=1e4,GE=100,YE=1e3,To=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
     passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new Zr(e);let{servers:f,sentinels:m}=this.transport,y=new ys(s.dataDir);this.lifecycle=new _s(
     e,y,n,()=>this.driver.peers.isLocalConnected,()=>this.filesChanged());let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.
-    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:V,sentinelState:j}=this.lifecycle;this.recordFile=new dn(s.dataDir);let R={agentId:(0,Hm.randomBytes)(8).
+    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:V,sentinelState:j}=this.lifecycle;this.recordFile=new dn(s.dataDir);let R={agentId:(0,Vm.randomBytes)(8).
     toString("hex"),epochRecord:this.recordFile.read(),server:v.process,sentinel:S.process,data:V,sentinelState:j,promoteOrdered:!1},ye=new xs(e,te=>this.executor.enqueueWrite(
-    "save-incarnation",te));this.driver=new mo({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ye});let{peers:be,results:uy}=this.driver,
-    pd=new Us(e,m,be.sentinels,R.agentId),py=new ls(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let fy=new us(e,v,S,te=>E.
-    prepareStart(this.lifecycle.data,te),te=>this.lifecycle.started(te));this.restartSnapshot=new Bs(e,f,this.lifecycle),this.executor=new gs(e,f,pd,fy,y,uy,py,()=>this.
-    lifecycle.readData(),te=>be.expireServer(te),this.restartSnapshot),this.passwordRotations=ip(e).map(te=>new Ls(e,te,this.transport,be.sentinels,pd));let fd=()=>S.
-    process.state==="running",Er=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new ts(e,a,this.transport,fd,Er),this.userPasswordRotation=d&&new Ds(
-    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new Xs(e,m,fd,Er)),o.hasServer&&(this.clockSkew=new go(e,f),this.memoryLimit=new So(e,
+    "save-incarnation",te));this.driver=new mo({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ye});let{peers:be,results:py}=this.driver,
+    fd=new Us(e,m,be.sentinels,R.agentId),fy=new ls(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let my=new us(e,v,S,te=>E.
+    prepareStart(this.lifecycle.data,te),te=>this.lifecycle.started(te));this.restartSnapshot=new Bs(e,f,this.lifecycle),this.executor=new gs(e,f,fd,my,y,py,fy,()=>this.
+    lifecycle.readData(),te=>be.expireServer(te),this.restartSnapshot),this.passwordRotations=ap(e).map(te=>new Ls(e,te,this.transport,be.sentinels,fd));let md=()=>S.
+    process.state==="running",Er=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new ts(e,a,this.transport,md,Er),this.userPasswordRotation=d&&new Ds(
+    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new Xs(e,m,md,Er)),o.hasServer&&(this.clockSkew=new go(e,f),this.memoryLimit=new So(e,
     s.memory,v),this.workload=new Oo(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Gs(e,this.transport,{lastView:()=>be.sentinels.get(o.nearest)?.view,killSentinel:Er,
     downAfter:()=>this.memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),wasWritable:()=>{b(this.observed)?.
-    role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:te=>this.log(te)});let my=[
-    this.peerNetwork,Nm(e,()=>be.expireNearest()),qt(o)&&o.hasServer&&Cm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new zs(
+    role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:te=>this.log(te)});let hy=[
+    this.peerNetwork,Cm(e,()=>be.expireNearest()),qt(o)&&o.hasServer&&Lm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new zs(
     s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new ds(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,o.hasServer&&new ho(v,s.memory,()=>this.memory.
-    saved.seenAsMaster),this.settingsGuard,s.snapshots&&new qs(e,E,f,()=>b(this.observed)?.loading===!1,te=>this.executor.enqueueWrite("convert-data",te)),Jd(s.runDir)&&
-    new Dr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:Er,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=my.filter(te=>!!te)}context;whenDecided;clock;counters=new Po;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new B(
-    HE);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    saved.seenAsMaster),this.settingsGuard,s.snapshots&&new qs(e,E,f,()=>b(this.observed)?.loading===!1,te=>this.executor.enqueueWrite("convert-data",te)),Zd(s.runDir)&&
+    new Dr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:Er,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=hy.filter(te=>!!te)}context;whenDecided;clock;counters=new Po;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new B(
+    VE);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
-    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Am(this.
+    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Mm(this.
     observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
     endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new bo({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
     i=>s?.(i,e.peerPort).host??i),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.
     driver.reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&
     (this.gateway=new yo(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
     "*")?void 0:n.split(" ")[0])}stop(){return this.restartSnapshot.finish().catch(({message:e})=>this.log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
-    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new B(VE)};try{(0,Io.watch)(e.runDir,{persistent:!1},()=>this.filesChanged()).on(
-    "error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(
-    this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)
-    r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;s!==this.rolePasswords&&this.memory.member.role.role?.kind==="\
-    leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;
-    let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite(
-    "save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),GE),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){
-    this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.
-    servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(O(n,e.now-Um)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{saved:e,
-    switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return b(this.observed)?.role==="master"&&!s}get mayLackData(){return this.memory.
-    saved.restart!==void 0||!b(this.observed)||tt(this.observed)}get isChangingMaster(){let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Um);return r||
-    n.switchover.current!==void 0||mr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.poll(n);let s=(0,Io.existsSync)((0,Ga.join)(r,"hand-over.\
-    asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Dm(r,e.realNow)??e.switchover;let o=M((0,Ga.join)(r,"promote"));e.promoteOrdered=o!==void 0,
-    e.acceptsEmpty=o==="--empty"}};var Gm=require("node:crypto"),_o=require("node:fs"),yr=require("node:path");var Vm="cli-password.",YE=6e4;function Ym(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new B(GE)};try{(0,Io.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(Qi)||
+    this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}defer(e){setImmediate(
+    e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n);let r=this.fileCheck.
+    due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;s!==this.rolePasswords&&this.memory.
+    member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,e.data=this.lifecycle.data,e.sentinelState=
+    this.lifecycle.sentinelState;let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){
+    this.executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),YE),r}n(!0)})}publish(e){this.peerNetwork.
+    publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,
+    e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(O(n,e.now-Hm)?.role)}this.whenDecided()}get shouldAcceptWrites(){
+    let{saved:e,switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return b(this.observed)?.role==="master"&&!s}get mayLackData(){return this.
+    memory.saved.restart!==void 0||!b(this.observed)||tt(this.observed)}get isChangingMaster(){let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Hm);return r||
+    n.switchover.current!==void 0||mr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.poll(n);let s=(0,Io.existsSync)((0,Ya.join)(r,"hand-over.\
+    asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Fm(r,e.realNow)??e.switchover;let o=M((0,Ya.join)(r,"promote"));e.promoteOrdered=o!==void 0,
+    e.acceptsEmpty=o==="--empty"}};var Ym=require("node:crypto"),_o=require("node:fs"),yr=require("node:path");var Gm="cli-password.",qE=6e4;function qm(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=qE(t,e,r);for(let{path:a,modifiedAt:d}of qm(t.runDir,new RegExp(`^${Vm}`)))Date.now()-d>YE&&X(a);let o=(0,yr.join)(t.runDir,`${Vm}${(0,Gm.randomUUID)()}`);
+    tics":"default"),s=KE(t,e,r);for(let{path:a,modifiedAt:d}of Km(t.runDir,new RegExp(`^${Gm}`)))Date.now()-d>qE&&X(a);let o=(0,yr.join)(t.runDir,`${Gm}${(0,Ym.randomUUID)()}`);
     De(o,`${s??""}
-    `);let i=[...KE(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function qE(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:je(t);
+    `);let i=[...XE(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function KE(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:je(t);
     if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=ge((0,yr.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
     let i=r?.default!=="closed";if(n==="default"&&i)return ko(t,e);let a=r&&Mt.find(c=>c===n);if(a)return Me(ko(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
     iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function ko({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
     "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=ue.load(n,ge(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function KE(t,e){let n=is(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
-    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=qm(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function XE(t,e){let n=is(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=Km(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
     "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,yr.join)(o.path,q[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function qm(t,e){return(0,_o.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,yr.join)(t,n)).map(n=>({path:n,modifiedAt:(0,_o.statSync)(n,{throwIfNoEntry:!1})?.
-    mtimeMs??0}))}var Co=require("node:os"),za=require("node:timers/promises");var Qm=require("node:crypto"),Jm=require("node:net"),Zm=require("node:path");function Km(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
-    {host:r,port:s}:void 0}function Xm({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}async function eh(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=No(t),d=(p,...f)=>Ze({...p,tls:a},f,2500,Se),c=async(p,f)=>Ya(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...D(t,"agent",zE(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Cr(m.reply):
-    void 0;return y?{...Ya(p,i,await d(y,"PING")),master:Xm(y)}:Ya(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,fp)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Ya(t,e,n){let r=(0,Jm.isIP)(t)===0?t.replace(
-    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Fe(n)}}function zE({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    ey",i("key")]}function Km(t,e){return(0,_o.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,yr.join)(t,n)).map(n=>({path:n,modifiedAt:(0,_o.statSync)(n,{throwIfNoEntry:!1})?.
+    mtimeMs??0}))}var Co=require("node:os"),Qa=require("node:timers/promises");var Jm=require("node:crypto"),Zm=require("node:net"),eh=require("node:path");function Xm(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
+    {host:r,port:s}:void 0}function zm({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}async function th(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=No(t),d=(p,...f)=>Ze({...p,tls:a},f,2500,Se),c=async(p,f)=>qa(p,f,await d(
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...D(t,"agent",QE(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Cr(m.reply):
+    void 0;return y?{...qa(p,i,await d(y,"PING")),master:zm(y)}:qa(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
+    void 0?[]:n.map(p=>c(p,mp)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function qa(t,e,n){let r=(0,Zm.isIP)(t)===0?t.replace(
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Fe(n)}}function QE({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
     return ue.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function No(t){if(!t.tls||!Qe(t))return;let{value:e,fault:n}=pt(t.tls.dir,ut(t,t.tls));if(!e)
-    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function th(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,
-    usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===""?[]:je(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,Zm.join)(
+    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function nh(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,
+    usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===""?[]:je(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,eh.join)(
     o,u))].map(u=>{let{value:p,fault:f}=ge(u);if(p===void 0)throw new Error(`A new pod could not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(
-    u=>ue.load(s,{},u)),l=new Vt(s,o,i);return{acceptedFor:await QE(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
-    u=>l.hashesOf(u).length>1)}}async function QE(t,e,n){let{local:r,hasServer:s,hasSentinel:o,redisPort:i,sentinelPort:a}=t,d=No(t),c=new Set;for(let l of[...s?[i]:
+    u=>ue.load(s,{},u)),l=new Vt(s,o,i);return{acceptedFor:await JE(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
+    u=>l.hashesOf(u).length>1)}}async function JE(t,e,n){let{local:r,hasServer:s,hasSentinel:o,redisPort:i,sentinelPort:a}=t,d=No(t),c=new Set;for(let l of[...s?[i]:
     [],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ze({host:r,port:l,tls:d},["AUTH",f,m],2500,Se);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith(
-    "WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Fe(y)}.`)},p=l===a&&await u("default",(0,Qm.randomUUID)());for(let f of p?e:
-    ["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",Me(n,"agent"))&&c.add("agent")}return[...c]}var nh=8e3,JE=128,ZE=5,ah=/^(agent|sentinel|gateway)-|^diagnose$/;async function dh(t,e){(0,Co.setPriority)(Co.constants.priority.PRIORITY_LOW);let n=["default",
-    Mc,...t.usersDir===void 0?[]:je(t)],r=async i=>{let[a,d]=await Promise.all([eR(i),oh(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:oR(
+    "WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Fe(y)}.`)},p=l===a&&await u("default",(0,Jm.randomUUID)());for(let f of p?e:
+    ["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",Me(n,"agent"))&&c.add("agent")}return[...c]}var rh=8e3,ZE=128,eR=5,dh=/^(agent|sentinel|gateway)-|^diagnose$/;async function ch(t,e){(0,Co.setPriority)(Co.constants.priority.PRIORITY_LOW);let n=["default",
+    xc,...t.usersDir===void 0?[]:je(t)],r=async i=>{let[a,d]=await Promise.all([tR(i),ih(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:iR(
     i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    rh(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?rh(t,"sentinel",i=>oh(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function rh(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:No(t),connectTimeoutMs:nh,...D(t,"diag\
-    nostics",ko(t,e))},s=Rt.open(r,{limits:Se,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,nh);if(i.kind!=="reply")
-    throw new Error(Fe(i));return i.reply})}finally{s.close()}}async function eR(t){let e=await sh(t);await(0,za.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([sh(
-    t),t("SLOWLOG","GET",String(JE)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=ie(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!ah.test(l)&&!c.endsWith(`:${n.get("\
-    master_port")}`),d=Zt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await nR(
-    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ps(d).slice(0,ZE),readers:Xa(d.map(Ll).filter(({bytes:c})=>c>0))}}async function sh(t){
-    let e=Ae(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||tR.test(n)))}var tR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function nR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:qa(m),bytes:y}:
-    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:$i(u)}});return Promise.all(i)}async function oh(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Zt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Mt.some(d=>d===i);return!o||a||ah.
+    sh(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?sh(t,"sentinel",i=>ih(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function sh(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:No(t),connectTimeoutMs:rh,...D(t,"diag\
+    nostics",ko(t,e))},s=Rt.open(r,{limits:Se,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,rh);if(i.kind!=="reply")
+    throw new Error(Fe(i));return i.reply})}finally{s.close()}}async function tR(t){let e=await oh(t);await(0,Qa.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([oh(
+    t),t("SLOWLOG","GET",String(ZE)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=ie(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!dh.test(l)&&!c.endsWith(`:${n.get("\
+    master_port")}`),d=Zt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await rR(
+    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ps(d).slice(0,eR),readers:za(d.map(Dl).filter(({bytes:c})=>c>0))}}async function oh(t){
+    let e=Ae(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||nR.test(n)))}var nR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function rR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:Ka(m),bytes:y}:
+    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:$i(u)}});return Promise.all(i)}async function ih(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Zt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Mt.some(d=>d===i);return!o||a||dh.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
-    s("age-seconds"))}})}var rR=200,ch=5,sR=1e3,ih=120;async function oR(t,e,n){let r=[...e].flatMap(([a,d])=>/^db\d+$/.test(a)?[{db:Number(a.slice(2)),keys:ie(Mn(d),
-    "keys",0)}]:[]),s=new Ka,o=performance.now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.
-    length-a);await t("SELECT",String(d));let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(rR)),m=await Promise.all(f.map(y=>t("MEMORY","U\
-    SAGE",y)));for(let[y,v]of f.entries())s.add(d,v,m[y]);l=p,await(0,za.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.
-    result,total:r.reduce((a,{keys:d})=>a+d,0),isComplete:i}}function qa(t){return t.length>ih?`${t.slice(0,ih)}\u2026`:t}function iR(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.
-    exec(t)?.[0]??""}*`}var Ka=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!="number")return;let s=iR(n),o=this.patterns.size<sR||this.patterns.has(s)?s:
-    "*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[ch-1]?.bytes??0))return;let d=this.largest.
-    filter(c=>c.db!==e||c.name!==qa(n));this.largest=Xa([...d,{db:e,name:qa(n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{
-    keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:Xa(e)}}};function Xa(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,ch)}var td=require("node:fs"),wr=require("node:path");var Ih=require("node:fs/promises"),Ut=require("node:path");var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    s("age-seconds"))}})}var sR=200,lh=5,oR=1e3,ah=120;async function iR(t,e,n){let r=[...e].flatMap(([a,d])=>/^db\d+$/.test(a)?[{db:Number(a.slice(2)),keys:ie(Mn(d),
+    "keys",0)}]:[]),s=new Xa,o=performance.now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.
+    length-a);await t("SELECT",String(d));let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(sR)),m=await Promise.all(f.map(y=>t("MEMORY","U\
+    SAGE",y)));for(let[y,v]of f.entries())s.add(d,v,m[y]);l=p,await(0,Qa.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.
+    result,total:r.reduce((a,{keys:d})=>a+d,0),isComplete:i}}function Ka(t){return t.length>ah?`${t.slice(0,ah)}\u2026`:t}function aR(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.
+    exec(t)?.[0]??""}*`}var Xa=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!="number")return;let s=aR(n),o=this.patterns.size<oR||this.patterns.has(s)?s:
+    "*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[lh-1]?.bytes??0))return;let d=this.largest.
+    filter(c=>c.db!==e||c.name!==Ka(n));this.largest=za([...d,{db:e,name:Ka(n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{
+    keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:za(e)}}};function za(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,lh)}var nd=require("node:fs"),wr=require("node:path");var kh=require("node:fs/promises"),Ut=require("node:path");var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
-    stream4:26,stream5:27},lh=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],Y={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Lo=9,Ce=8,Do=40,vt=class extends Error{};function Qa(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(Ce)]}var $=class extends Error{};var Fo=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Ce+Do)),this.checksum=
-    fh([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Do).toString("latin1")),n=e?this.last.subarray(
-    0,-Do):this.last;if(n.at(-Ce-1)!==Y.end&&!e)throw new $("the dump is truncated");aR(n.subarray(-Ce),fh([n.subarray(0,-Ce)],this.checksum))}};function aR(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new $("the dump is damaged: its checksum does not match")}var dR=0x95ac9329ac4bc9b5n,gr=8,Sn=new Int32Array(gr*256),vn=new Int32Array(
-    gr*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^dR:e>>1n;Sn[t]=Number(e>>32n),vn[t]=Number(e&0xffffffffn)}for(let t=256;t<gr*256;t++){
-    let[e,n]=[Sn[t-256],vn[t-256]];Sn[t]=e>>>8^Sn[n&255],vn[t]=(n>>>8|e<<24)^vn[n&255]}function uh(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function ph(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function fh(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+gr<=o.length;i+=gr){let a=n^uh(o,i),d=r^uh(o,i+4);n=ph(vn,a,d),r=ph(Sn,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^vn[a],r=r>>>8^Sn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var cR=6,lR=255;function*mh(t){let e=cR;for(;e<t.length&&t[e]!==lR;){let{value:n,size:r}=uR(t,e);yield n,e+=r+pR(r)}}function uR(t,e){let n=t[e],r=(o,i)=>({value:t.
+    stream4:26,stream5:27},uh=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],Y={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Lo=9,Ce=8,Do=40,vt=class extends Error{};function Ja(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(Ce)]}var $=class extends Error{};var Fo=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Ce+Do)),this.checksum=
+    mh([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Do).toString("latin1")),n=e?this.last.subarray(
+    0,-Do):this.last;if(n.at(-Ce-1)!==Y.end&&!e)throw new $("the dump is truncated");dR(n.subarray(-Ce),mh([n.subarray(0,-Ce)],this.checksum))}};function dR(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new $("the dump is damaged: its checksum does not match")}var cR=0x95ac9329ac4bc9b5n,gr=8,Sn=new Int32Array(gr*256),vn=new Int32Array(
+    gr*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^cR:e>>1n;Sn[t]=Number(e>>32n),vn[t]=Number(e&0xffffffffn)}for(let t=256;t<gr*256;t++){
+    let[e,n]=[Sn[t-256],vn[t-256]];Sn[t]=e>>>8^Sn[n&255],vn[t]=(n>>>8|e<<24)^vn[n&255]}function ph(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function fh(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function mh(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+gr<=o.length;i+=gr){let a=n^ph(o,i),d=r^ph(o,i+4);n=fh(vn,a,d),r=fh(Sn,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^vn[a],r=r>>>8^Sn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var lR=6,uR=255;function*hh(t){let e=lR;for(;e<t.length&&t[e]!==uR;){let{value:n,size:r}=pR(t,e);yield n,e+=r+fR(r)}}function pR(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new $(`invalid listpack element pref\
-    ix ${n}`)}function pR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var hh=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];function*yh(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)
-    return fR(yield*t.string(),n);let s=yield*t.length();n.count?.(s);for(let o=s;o>0;o--){let i=e===A.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),
-    d=t.stringNow()??(yield*t.string());if(e===A.hashWithTtls)n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function fR(t,e){
-    let n=[...mh(t)];if(n.length%3!==0)throw new $("a hash has an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+
-    2])||void 0)}var Sr=class extends Error{constructor(n,r){super(n);this.key=r}key},gh={fork:11,valkey:80},XL={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
+    ix ${n}`)}function fR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var yh=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];function*gh(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)
+    return mR(yield*t.string(),n);let s=yield*t.length();n.count?.(s);for(let o=s;o>0;o--){let i=e===A.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),
+    d=t.stringNow()??(yield*t.string());if(e===A.hashWithTtls)n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function mR(t,e){
+    let n=[...hh(t)];if(n.length%3!==0)throw new $("a hash has an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+
+    2])||void 0)}var Sr=class extends Error{constructor(n,r){super(n);this.key=r}key},Sh={fork:11,valkey:80},QL={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:A.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:A.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:gh.valkey,newestType:A.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:gh.fork,newestType:A.stream3,hasFieldTtls:!1}]},zL={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var mR={[-1]:1,[-2]:2,[-3]:4},Sh=-4,vr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Sh.valkey,newestType:A.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:Sh.fork,newestType:A.stream3,hasFieldTtls:!1}]},JL={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var hR={[-1]:1,[-2]:2,[-3]:4},vh=-4,vr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -1667,139 +1669,139 @@ data:
     this.at)}*time(){return Number((yield*this.take(8)).readBigInt64LE())}*length(){let e=this.byteNow()??(yield*this.byte());if(e<64)return e;if(e<128)return(e&63)<<
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new $(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
-    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Sh)return yield*this.skip(e>=0?e:vh(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Sh){let r=yield*this.length(),s=yield*this.length();return yR(
-    yield*this.take(r),s)}let n=vh(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function vh(t){let e=mR[t];if(e===void 0)throw new $(`unknown string encoding ${-1-t}`);return e}var hR=88;function yR(t,e){if(e<0||e>hR*t.length)throw new $("a\
+    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==vh)return yield*this.skip(e>=0?e:wh(e));let n=yield*this.length();yield*this.
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===vh){let r=yield*this.length(),s=yield*this.length();return gR(
+    yield*this.take(r),s)}let n=wh(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function wh(t){let e=hR[t];if(e===void 0)throw new $(`unknown string encoding ${-1-t}`);return e}var yR=88;function gR(t,e){if(e<0||e>yR*t.length)throw new $("a\
      compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}
     let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new $("a compressed string has an invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=
-    n[a++]}if(s!==e||r!==t.length)throw new $("a compressed string has an invalid length");return n}var oD=64*1024;function wh(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Lo))?.[1]);if(!(e>0))throw new $("the file is not an RDB file");return e}var bh="vectorset";function gR(t){return JSON.stringify(t.toString("utf8",0,200))}function SR(t,e,n){return new Sr(`${t.name} cannot hold the key ${gR(e)}: it ${n}\
-    . Delete or convert the key, or use the source's engine.`,e)}function Eh(t,e,n){if(!(t.modules.filter(s=>s===bh==(e===bh)).length>0))throw n?SR(t,n,`has the mod\
+    n[a++]}if(s!==e||r!==t.length)throw new $("a compressed string has an invalid length");return n}var aD=64*1024;function bh(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Lo))?.[1]);if(!(e>0))throw new $("the file is not an RDB file");return e}var Eh="vectorset";function SR(t){return JSON.stringify(t.toString("utf8",0,200))}function vR(t,e,n){return new Sr(`${t.name} cannot hold the key ${SR(e)}: it ${n}\
+    . Delete or convert the key, or use the source's engine.`,e)}function Rh(t,e,n){if(!(t.modules.filter(s=>s===Eh==(e===Eh)).length>0))throw n?vR(t,n,`has the mod\
     ule type ${e}`):new Sr(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
-    he source.`)}var Ah=16,Ja=8,vR=new Set([A.string,A.hashZipmap,A.listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*Mh(t,e){
-    if(vR.has(e))return yield*t.skipString();if(lh.includes(e))return yield*bR(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*Za(t,
-    yield*t.length());case A.hash:return yield*Za(t,2*(yield*t.length()));case A.sortedSetAsText:return yield*wt(t,function*(){yield*t.skipString();let n=yield*t.byte();
+    he source.`)}var Mh=16,Za=8,wR=new Set([A.string,A.hashZipmap,A.listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*xh(t,e){
+    if(wR.has(e))return yield*t.skipString();if(uh.includes(e))return yield*ER(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*ed(t,
+    yield*t.length());case A.hash:return yield*ed(t,2*(yield*t.length()));case A.sortedSetAsText:return yield*wt(t,function*(){yield*t.skipString();let n=yield*t.byte();
     n<253&&(yield*t.skip(n))});case A.sortedSet:return yield*wt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case A.listQuicklist2:return yield*wt(t,function*(){
     yield*t.length(),yield*t.skipString()});default:throw new vt(`value type ${e}`)}}function*wt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Ke(t,e){
-    for(let n=e;n>0;n--)yield*t.length()}function*Za(t,e){for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var wR="ABCDEFGHIJKLMNOPQRSTUVWXYZa\
-    bcdefghijklmnopqrstuvwxyz0123456789-_";function*$o(t){let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>wR[Number(e>>BigInt(48-6*r)&63n)]).join(
+    for(let n=e;n>0;n--)yield*t.length()}function*ed(t,e){for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var bR="ABCDEFGHIJKLMNOPQRSTUVWXYZa\
+    bcdefghijklmnopqrstuvwxyz0123456789-_";function*$o(t){let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>bR[Number(e>>BigInt(48-6*r)&63n)]).join(
     "")}function*jo(t){for(let e=yield*t.length();e!==0;e=yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(
-    8);else if(e===5)yield*t.skipString();else throw new $(`invalid tag ${e} in a module's data`)}function*bR(t,e,n){yield*Za(t,2*(yield*t.length())),yield*Ke(t,3),
-    e>=A.stream2&&(yield*n(A.stream2,Ke(t,5))),yield*wt(t,()=>ER(t,e,n)),e>=A.stream4&&(yield*n(A.stream4,RR(t)))}function*ER(t,e,n){yield*t.skipString(),yield*Ke(t,
-    2),e>=A.stream2&&(yield*n(A.stream2,Ke(t,1))),yield*wt(t,function*(){yield*t.skip(Ah+Ja),yield*t.length()}),yield*wt(t,function*(){yield*t.skipString(),yield*t.
-    skip(Ja),e>=A.stream3&&(yield*n(A.stream3,t.skip(Ja))),yield*Rh(t)}),e>=A.stream5&&(yield*n(A.stream5,Rh(t)))}function*Rh(t){let e=yield*t.length();return yield*t.
-    skip(Ah*e),e>0}function*RR(t){yield*Ke(t,2),yield*wt(t,function*(){yield*t.skipString(),yield*wt(t,function*(){yield*t.skipString(),yield*Ke(t,2)})}),yield*Ke(t,
-    2)}function*xh(t,e){let n=yield*t.byte();switch(n){case Y.database:return{database:yield*t.length()};case Y.expiresMs:return{expiresAt:yield*t.time()};case Y.expires:
+    8);else if(e===5)yield*t.skipString();else throw new $(`invalid tag ${e} in a module's data`)}function*ER(t,e,n){yield*ed(t,2*(yield*t.length())),yield*Ke(t,3),
+    e>=A.stream2&&(yield*n(A.stream2,Ke(t,5))),yield*wt(t,()=>RR(t,e,n)),e>=A.stream4&&(yield*n(A.stream4,AR(t)))}function*RR(t,e,n){yield*t.skipString(),yield*Ke(t,
+    2),e>=A.stream2&&(yield*n(A.stream2,Ke(t,1))),yield*wt(t,function*(){yield*t.skip(Mh+Za),yield*t.length()}),yield*wt(t,function*(){yield*t.skipString(),yield*t.
+    skip(Za),e>=A.stream3&&(yield*n(A.stream3,t.skip(Za))),yield*Ah(t)}),e>=A.stream5&&(yield*n(A.stream5,Ah(t)))}function*Ah(t){let e=yield*t.length();return yield*t.
+    skip(Mh*e),e>0}function*AR(t){yield*Ke(t,2),yield*wt(t,function*(){yield*t.skipString(),yield*wt(t,function*(){yield*t.skipString(),yield*Ke(t,2)})}),yield*Ke(t,
+    2)}function*Oh(t,e){let n=yield*t.byte();switch(n){case Y.database:return{database:yield*t.length()};case Y.expiresMs:return{expiresAt:yield*t.time()};case Y.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case Y.idle:return{idle:yield*t.length()};case Y.frequency:return{frequency:yield*t.byte()};case Y.function:
     return{library:yield*t.string()};case Y.sizes:return yield*Ke(t,2),{};case Y.slotInfo:return yield*Ke(t,3),{};case Y.aux:return yield*t.skipString(),yield*t.skipString(),
-    {};case Y.moduleData:{let r=yield*$o(t);return e&&Eh(e,r),yield*jo(t),{}}default:throw new vt(`opcode ${n}`)}}var ed=class extends vr{*skipString(){yield*(yield*this.peek())===AR?this.string():super.skipString()}},AR=195;async function Oh(t,e){let n=new ed,r={end:0,keys:0,
-    announcedKeys:0},s=r;function*o(){wh(yield*n.take(Lo));let a=0;for(let d=yield*n.peek();d!==Y.end;d=yield*n.peek())d>=Y.lowest?a+=yield*MR(n,d):(yield*xR(n),s=r,
+    {};case Y.moduleData:{let r=yield*$o(t);return e&&Rh(e,r),yield*jo(t),{}}default:throw new vt(`opcode ${n}`)}}var td=class extends vr{*skipString(){yield*(yield*this.peek())===MR?this.string():super.skipString()}},MR=195;async function Ph(t,e){let n=new td,r={end:0,keys:0,
+    announcedKeys:0},s=r;function*o(){bh(yield*n.take(Lo));let a=0;for(let d=yield*n.peek();d!==Y.end;d=yield*n.peek())d>=Y.lowest?a+=yield*xR(n,d):(yield*OR(n),s=r,
     r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-n.position>1+Ce)throw new $("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(
-    Buffer.from(a)),i.next().done)break;return r}catch(a){if(!(a instanceof $||a instanceof vt))throw a;return s}}function*MR(t,e){if(e!==Y.sizes)return yield*xh(t),
-    0;yield*t.skip(1);let n=yield*t.length();return yield*t.length(),n}function*xR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*$o(
-    t),yield*jo(t)):hh.includes(n)?yield*yh(t,n,{field:()=>{}}):yield*Mh(t,n),t.position-e===3)throw new $("the dump is filled with zeros")}var Ph=Buffer.from(`\r
-    *`);async function kh(t,e,n){let{base:r,increments:s,position:o,fault:i}=await $t(t,"",e),a=await OR(r),d=await TR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
+    Buffer.from(a)),i.next().done)break;return r}catch(a){if(!(a instanceof $||a instanceof vt))throw a;return s}}function*xR(t,e){if(e!==Y.sizes)return yield*Oh(t),
+    0;yield*t.skip(1);let n=yield*t.length();return yield*t.length(),n}function*OR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*$o(
+    t),yield*jo(t)):yh.includes(n)?yield*gh(t,n,{field:()=>{}}):yield*xh(t,n),t.position-e===3)throw new $("the dump is filled with zeros")}var Th=Buffer.from(`\r
+    *`);async function _h(t,e,n){let{base:r,increments:s,position:o,fault:i}=await $t(t,"",e),a=await PR(r),d=await IR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
     .`],...a.report,...d.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not show how up to date they\
-     are."],l=Qr({base:tr,increments:[nr]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Ut.join)(u,tr),Th(a)),await Q((0,Ut.join)(u,
-    nr),Th(d)),await Q((0,Ut.join)(u,nt),l)}}}async function*Th({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:He(e.path,e)}async function OR(t){if(t===void 0)
-    return{pieces:Qa(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Ut.basename)(t),{size:n}=await(0,Ih.stat)(t);if(await PR(
-    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=He(t,{start:0,end:await Jr(t)}),{end:s,keys:o,announcedKeys:i}=await Oh(
-    r,n);if(o===0)return{pieces:Qa(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(Y.end),Buffer.alloc(Ce)]),d=s+a.length===n?`all ${o} keys a\
+     are."],l=Qr({base:tr,increments:[nr]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Ut.join)(u,tr),Ih(a)),await Q((0,Ut.join)(u,
+    nr),Ih(d)),await Q((0,Ut.join)(u,nt),l)}}}async function*Ih({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:He(e.path,e)}async function PR(t){if(t===void 0)
+    return{pieces:Ja(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Ut.basename)(t),{size:n}=await(0,kh.stat)(t);if(await TR(
+    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=He(t,{start:0,end:await Jr(t)}),{end:s,keys:o,announcedKeys:i}=await Ph(
+    r,n);if(o===0)return{pieces:Ja(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(Y.end),Buffer.alloc(Ce)]),d=s+a.length===n?`all ${o} keys a\
     re readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases afte\
-    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function PR(t,e){let n=new Fo(Buffer.alloc(Ce));for await(let r of He(t,{start:0,
-    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof $)return!1;throw r}}async function TR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
-    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Ut.join)(t,a),y=n?c.slice(0,1):await IR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
-    start>0&&c.includes(w);r.push(...P?[Vl]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
+    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function TR(t,e){let n=new Fo(Buffer.alloc(Ce));for await(let r of He(t,{start:0,
+    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof $)return!1;throw r}}async function IR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
+    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Ut.join)(t,a),y=n?c.slice(0,1):await kR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
+    start>0&&c.includes(w);r.push(...P?[Gl]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
     w.end&&w.end-w.start!==ms.length);for(let w of E)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
-    hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function IR(t,{
-    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await kR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function kR(t,e){
-    let n=new tn(void 0);for(let r=e.start;r<e.end;){let s=await en(t,{start:r,end:e.end},Ph);if(s===void 0)break;let o=s+Ph.length-1,{end:i,lastCommand:a,invalidAt:d=e.
-    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var _h=require("node:http"),Nh=require("node:stream/consumers");var _R=3e3;async function ct({local:t,agentPort:e}){return(0,Nh.text)(await Ms((0,_h.request)({host:t,port:e,path:"/status?refresh",timeout:_R})))}var NR=1e3,CR=["INFO","replication","persistence","keyspace"];async function Dh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=Dt(t.dataDir),a=i?.phase===
-    "receiving"||i?.phase==="promoting";a&&await $R(t,e==="--incomplete");let d=new dn(t.dataDir).read()===void 0,c=await ct(t).then(S=>jr(S).isCandidate,()=>!1),l=Pr(
+    hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function kR(t,{
+    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await _R(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function _R(t,e){
+    let n=new tn(void 0);for(let r=e.start;r<e.end;){let s=await en(t,{start:r,end:e.end},Th);if(s===void 0)break;let o=s+Th.length-1,{end:i,lastCommand:a,invalidAt:d=e.
+    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var Nh=require("node:http"),Ch=require("node:stream/consumers");var NR=3e3;async function ct({local:t,agentPort:e}){return(0,Ch.text)(await Ms((0,Nh.request)({host:t,port:e,path:"/status?refresh",timeout:NR})))}var CR=1e3,LR=["INFO","replication","persistence","keyspace"];async function Fh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=Dt(t.dataDir),a=i?.phase===
+    "receiving"||i?.phase==="promoting";a&&await jR(t,e==="--incomplete");let d=new dn(t.dataDir).read()===void 0,c=await ct(t).then(S=>jr(S).isCandidate,()=>!1),l=Pr(
     t);if(!l)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let u=t.passwordFile,p=u===void 0?ue.
-    none():ue.load(r,ge(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=jR(t,l),m=[];for(let[S,E]of Ir(t,l).
-    servers.entries()){let w=await LR(t,f(E,o),p),P=Kt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
-     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?_r(w):void 0})}let y=(0,td.existsSync)((0,wr.join)(n,"redis.waiting"));if(!a&&!y&&
-    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await FR(t,
-    e==="--empty");let v=a?"":DR(m,t.ordinal);return G((0,wr.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function LR(t,e,{
-    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...D(t,"agent",s)},i=await Ze(o,CR,NR,Se);if(i.kind!=="denied")return i.kind==="reply"?String(
-    i.reply):""}return""}function DR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?ln(
-    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${Up({kept:n,destroyed:r}).replace(`
-    `,". ").replace(/ +/g," ")}.`}async function FR(t,e){let{memory:n,known:r}=JSON.parse(await ct(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
-    {}).map(u=>u.report),i=s&&pa(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new jt(t.dataDir,t.persistent,t.snapshots),
+    none():ue.load(r,ge(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=BR(t,l),m=[];for(let[S,E]of Ir(t,l).
+    servers.entries()){let w=await DR(t,f(E,o),p),P=Kt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
+     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?_r(w):void 0})}let y=(0,nd.existsSync)((0,wr.join)(n,"redis.waiting"));if(!a&&!y&&
+    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await $R(t,
+    e==="--empty");let v=a?"":FR(m,t.ordinal);return G((0,wr.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function DR(t,e,{
+    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...D(t,"agent",s)},i=await Ze(o,LR,CR,Se);if(i.kind!=="denied")return i.kind==="reply"?String(
+    i.reply):""}return""}function FR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?ln(
+    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${Hp({kept:n,destroyed:r}).replace(`
+    `,". ").replace(/ +/g," ")}.`}async function $R(t,e){let{memory:n,known:r}=JSON.parse(await ct(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
+    {}).map(u=>u.report),i=s&&fa(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new jt(t.dataDir,t.persistent,t.snapshots),
     {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?Ri(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
     les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!et(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
-     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function $R(t,e){let{incarnation:n}=JSON.parse(await ct(
+     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function jR(t,e){let{incarnation:n}=JSON.parse(await ct(
     t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||t.ordinal!==
     r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error("A \
     mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'mig\
     rateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
-    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function jR(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function BR(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({
     host:c,port:l});if(!n)return o;let{value:i,fault:a}=pt(n.dir,ut(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return as(t,new Gt({tls:n,runDir:r,local:s},
-    i),e)??o}var Ch=["--apply","--stop-at-damage"];async function Fh(t,e,n){let r=e.find(m=>!Ch.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}\
-    '. Use ${Ch.join(" or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new jt(s,i,a),c=Dt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await er(
-    s):d.damagedSource();if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await kh(u,c,e.includes("--stop-at-damage"));
+    i),e)??o}var Lh=["--apply","--stop-at-damage"];async function $h(t,e,n){let r=e.find(m=>!Lh.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}\
+    '. Use ${Lh.join(" or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new jt(s,i,a),c=Dt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await er(
+    s):d.damagedSource();if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await _h(u,c,e.includes("--stop-at-damage"));
     l.repair==="shortened"&&l.fault===void 0&&n("MISSING: the last writes, which were lost with the end of a file.");for(let m of p.report)n(m);if(!e.includes("--ap\
-    ply"))return n("Nothing was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await Lh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.
-    write),await Lh(t)),G((0,wr.join)(o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function Lh(t){
-    let{memory:e}=JSON.parse(await ct(t)),{report:n}=e?.member??{};if(!((0,td.existsSync)((0,wr.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||
+    ply"))return n("Nothing was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await Dh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.
+    write),await Dh(t)),G((0,wr.join)(o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function Dh(t){
+    let{memory:e}=JSON.parse(await ct(t)),{report:n}=e?.member??{};if(!((0,nd.existsSync)((0,wr.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||
     n.choice||!n.ballot.isWritable)throw new Error("Nothing was done, because this server is not waiting for a master. If the topology has a master, the server sync\
-    s from it. Otherwise, delete this pod, and run the command again.");return n.position}var jh=require("node:crypto"),Bh=require("node:path"),Wh=require("node:timers/promises");async function Uh(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,jh.randomUUID)(),
-    o=(0,Bh.join)(t.runDir,Mo);if(!xo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,Wh.setTimeout)(250);let d=(await ct(t).then(jr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    s from it. Otherwise, delete this pod, and run the command again.");return n.position}var Bh=require("node:crypto"),Wh=require("node:path"),Uh=require("node:timers/promises");async function Hh(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Bh.randomUUID)(),
+    o=(0,Wh.join)(t.runDir,Mo);if(!xo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Uh.setTimeout)(250);let d=(await ct(t).then(jr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&M(o)?.includes(s))return X(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
     esult within ${4e4/1e3} s. It may have been restarted.`)}var Bo=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
-    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Hh=require("node:net");var rd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Vh(t,e){let n=new sd(t),r=e(n);if(n.problems.
-    length>0)throw new rd(n.problems);return r}var sd=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Vh=require("node:net");var sd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Gh(t,e){let n=new od(t),r=e(n);if(n.problems.
+    length>0)throw new sd(n.problems);return r}var od=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>nd(s).length>0&&nd(s).every(WR),r=nd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Km(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    void 0:n}hosts(e){let n=s=>rd(s).length>0&&rd(s).every(UR),r=rd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Xm(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function nd(t){return t.split(" ").filter(e=>e!=="")}function WR(t){return(0,Hh.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Gh(t){return Vh(t,UR)}function UR(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function rd(t){return t.split(" ").filter(e=>e!=="")}function UR(t){return(0,Vh.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Yh(t){return Gh(t,HR)}function HR(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||o<u.length||t.problems.push(`${l} must name a host for ordinal ${o}, got ${u.length} host(s\
-    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Wd(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
+    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Ud(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
     text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
     port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has(
     "GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
     sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
     00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
     optional("STANDBY")==="no",mayRestore:t.has("RESTORE")&&t.oneOf("RESTORE",["yes","no"])==="yes",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="\
-    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:HR(t),exporter:VR(t),tls:GR(t),users:qR(t),usersDir:t.has(
+    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:VR(t),exporter:GR(t),tls:YR(t),users:KR(t),usersDir:t.has(
     "USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.
-    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function HR(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
-    void 0?"none":{file:e}}function VR(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function GR(t){
-    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:YR(t)}}function YR(t){
+    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function VR(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
+    void 0?"none":{file:e}}function GR(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function YR(t){
+    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:qR(t)}}function qR(t){
     if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","pre\
-    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function qR(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
-    optional("DRILL_USER")}}var ey=require("node:timers/promises");var Uo=5e3,od=["redis","sentinel","master","replica"],id={reason:"the topology is receiving data",certain:!0};function Yh(t,e,n,r){let s=e.incarnation?.record?.
-    phase;if(s==="receiving"||s==="promoting")return KR(t,e);if(t==="sentinel")return Ht(QR(e,r));let o=Ht(zR(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
-    contact==="refused"};if(t!=="redis")return t==="master"?JR(e,n,r):ZR(e,r)}function KR(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&XR(e))return;
-    if(t!=="redis")return id;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Ht(`the server does not reply (${s})`)}function XR(t){let{contact:e,
-    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(Qc(n)||et(t))}function zR({plan:t,
+    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function KR(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
+    optional("DRILL_USER")}}var ty=require("node:timers/promises");var Uo=5e3,id=["redis","sentinel","master","replica"],ad={reason:"the topology is receiving data",certain:!0};function qh(t,e,n,r){let s=e.incarnation?.record?.
+    phase;if(s==="receiving"||s==="promoting")return XR(t,e);if(t==="sentinel")return Ht(JR(e,r));let o=Ht(QR(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
+    contact==="refused"};if(t!=="redis")return t==="master"?ZR(e,n,r):eA(e,r)}function XR(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&zR(e))return;
+    if(t!=="redis")return ad;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Ht(`the server does not reply (${s})`)}function zR(t){let{contact:e,
+    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(Jc(n)||et(t))}function QR({plan:t,
     servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.
     contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>Uo)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loadi\
     ng data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to \
-    its master ${s.master}`}function QR({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.
+    its master ${s.master}`}function JR({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.
     contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>Uo?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:
-    r.view.master===""?"the Sentinel reports no master":void 0}function JR(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return wn("the server \
+    r.view.master===""?"the Sentinel reports no master":void 0}function ZR(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return wn("the server \
     is a replica");if(e.saved.fenced)return wn("the master is isolated, and its writes are paused");if(fr(e.switchover))return wn("a switchover is in progress");if(e.
     member.isDeposed)return wn("another master is being elected");let s=_(t,n-Uo),o=C(r.sentinels.length);if(s.answered<o)return Ht(`${s.answered} of ${r.sentinels.
     length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return Ht("the Sentinels report two masters");if(s.master!==r.me)return wn(`the Sentinels \
-    report ${s.master} as master`);if(!(s.votes>=o))return Ht(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function ZR(t,e){let{
+    report ${s.master} as master`);if(!(s.votes>=o))return Ht(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function eA(t,e){let{
     plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return wn("the server is the master");let s=_(t,e-Uo).master;return s===r.master?void 0:Ht(`the rep\
     lica replicates from ${r.master}, but the Sentinels report ${s} as master`)}function wn(t){return{reason:t,certain:!0}}function Ht(t){return t===void 0?void 0:{
-    reason:t,certain:!1}}function T(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function we(t,e,n){return{...T(t,e,n),type:"counter"}}function ad(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${eA(a)} ${d}`)]).join(`
+    reason:t,certain:!1}}function T(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function we(t,e,n){return{...T(t,e,n),type:"counter"}}function dd(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${tA(a)} ${d}`)]).join(`
     `)}
-    `}function bt(t){return t?1:0}function eA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${tA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function tA(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var qh=5e3,nA=1e4;function Kh(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=_(e,i-qh);return ad("redis_sentinel_agent_",[zh(),
-    sA(o),...o.workload?oA(o.workload):[],...e.plan.hasServer?iA(t):[],...rA(e.incarnation?.record),T("sentinels_reachable","Number of Sentinels that have reported \
+    `}function bt(t){return t?1:0}function tA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${nA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function nA(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Kh=5e3,rA=1e4;function Xh(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=_(e,i-Kh);return dd("redis_sentinel_agent_",[Qh(),
+    oA(o),...o.workload?iA(o.workload):[],...e.plan.hasServer?aA(t):[],...sA(e.incarnation?.record),T("sentinels_reachable","Number of Sentinels that have reported \
     a master in the last five seconds.",d.answered),T("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===
-    void 0?0:d.votes),T("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Qh(dA(t)),T("last_switchover_seconds","Ho\
+    void 0?0:d.votes),T("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Jh(cA(t)),T("last_switchover_seconds","Ho\
     w long writes were paused in the last switchover.",Ho(n.switchover.lastMs)),we("failovers_total","Number of failovers that this agent performed, or announced to\
      the Sentinels.",r.failovers),T("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?
     [[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),T("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",
@@ -1807,114 +1809,114 @@ data:
     ent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),T("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
     1e3),we("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),T("certificate_expire\
     s_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),T("resident_memory_bytes","Resident memory of the agent.",
-    process.memoryUsage.rss())])}function Xh(t,e){return ad("redis_sentinel_agent_",[zh(),...Qh([...t].map(Jh(e)))])}function zh(){return T("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function rA(t){return[T("phase","1 for the topology's current phase (such as ac\
+    process.memoryUsage.rss())])}function zh(t,e){return dd("redis_sentinel_agent_",[Qh(),...Jh([...t].map(Zh(e)))])}function Qh(){return T("build_info","Always 1. \
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function sA(t){return[T("phase","1 for the topology's current phase (such as ac\
     tive), otherwise 0. Read from this pod's volume.",ws.map(e=>[{phase:e},bt(t?.phase===e)])),T("load_failed","Whether importing the topology's data has failed.",bt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function sA(t){let e=new Map(Vs(t).map(({type:n,reason:r})=>[n,r]));return T("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",da.map(([n])=>[{type:n,reason:e.get(n)??""},bt(e.has(n))]))}function oA({usedMemory:t,
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function oA(t){let e=new Map(Vs(t).map(({type:n,reason:r})=>[n,r]));return T("condition","Whether the condit\
+    ion in the type label is true for this pod. If so, the reason label names the cause.",ca.map(([n])=>[{type:n,reason:e.get(n)??""},bt(e.has(n))]))}function iA({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[T("server_memory_used_bytes","Memory that counts towards maxmemory.",t),T("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),T("server_clients","Number of connections that count towards maxclients.",n),we("server_commands_total","Number of commands that the serv\
     er has executed.",r.commands),we("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),we("server_cpu_seconds_total","CPU time of th\
     e server's main thread.",r.cpuSeconds),we("server_errors_total","Number of error replies.",r.errors),we("server_evicted_keys_total","Number of keys evicted beca\
     use of maxmemory.",r.evictedKeys),we("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",Hs.map(s=>[{limit:s},r[s]]))]}function iA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,memoryLimit:i}=n,a=O(N(t),r-qh);return[T(
+    exceeded.",Hs.map(s=>[{limit:s},r[s]]))]}function aA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,memoryLimit:i}=n,a=O(N(t),r-Kh);return[T(
     "server_up","Whether the server of this pod replies.",bt(a!==void 0)),T("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
     master"},bt(a?.role==="master")],[{role:"replica"},bt(a?.role==="replica")]]),T("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
     erved the server of this pod as master.",Ho(e.masterSince)),T("server_link_up","Whether the replica is connected to its master.",bt(a?.role==="replica"&&a.linkUp)),
-    T("server_offset_bytes","The replication offset of the server.",a?.offset),...aA(t,a),we("server_unresponsive_total","Number of times that the server was unresp\
+    T("server_offset_bytes","The replication offset of the server.",a?.offset),...dA(t,a),we("server_unresponsive_total","Number of times that the server was unresp\
     onsive for at least half a second.",e.silences),T("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",e.longestSilenceMs/
     1e3),T("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",Ho(o)),T("server_memory_limit_byte\
     s","Memory limit of the server container.",i?.limit),T("volume_size_bytes","Size of the data volume.",s?.size),T("volume_available_bytes","Free space on the dat\
-    a volume.",s?.available)]}function dd({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=(t.maxLag||nA)).length}function aA(t,e){if(e?.role!=="m\
+    a volume.",s?.available)]}function cd({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=(t.maxLag||rA)).length}function dA(t,e){if(e?.role!=="m\
     aster")return[];let{offset:n,replicas:r}=e,s=o=>r.map(i=>[{ordinal:String(t.plan.servers.indexOf(i.address))},o(i)]);return[T("replicas_in_sync","Number of conn\
-    ected replicas whose lag is within the limit.",dd(t,e)),T("replica_lag_seconds","Time since the last acknowledgement from each replica.",s(({lagMs:o})=>o/1e3)),
-    T("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(0,n-o.offset)))]}function Qh(t){return[T("waiti\
+    ected replicas whose lag is within the limit.",cd(t,e)),T("replica_lag_seconds","Time since the last acknowledgement from each replica.",s(({lagMs:o})=>o/1e3)),
+    T("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(0,n-o.offset)))]}function Jh(t){return[T("waiti\
     ng","1 for each component of this pod that is waiting, with the reason as a label.",t.map(([e])=>[e,1])),T("waiting_seconds","How long a component of this pod h\
-    as been waiting. A change of reason does not reset it.",t)]}function dA({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),
-    r.map(Jh(n))}function Jh(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Ho(t){return t===void 0?void 0:t/1e3}var cA=3e4,lA={reason:"the pod does not accept clients yet",certain:!1};function ty(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
-    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>cA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
-    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=Yh(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
-    return l??(u?.isOpen===!1?lA:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,refresh:d=>Promise.race([Promise.all([r?.refresh(),i()?.workload?.
-    refresh()]),(0,ey.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return Xh(e.reasons,t.realNow());let{observed:c,memory:l,decision:u,counters:p}=d,f=Zh(
-    d,r);return Kh({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){let d=i();if(!d)return{version:$r,waiting:e.
-    all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no password",v=Zh(d,r);return{
+    as been waiting. A change of reason does not reset it.",t)]}function cA({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),
+    r.map(Zh(n))}function Zh(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Ho(t){return t===void 0?void 0:t/1e3}var lA=3e4,uA={reason:"the pod does not accept clients yet",certain:!1};function ny(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
+    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>lA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
+    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=qh(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
+    return l??(u?.isOpen===!1?uA:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,refresh:d=>Promise.race([Promise.all([r?.refresh(),i()?.workload?.
+    refresh()]),(0,ty.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return zh(e.reasons,t.realNow());let{observed:c,memory:l,decision:u,counters:p}=d,f=ey(
+    d,r);return Xh({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){let d=i();if(!d)return{version:$r,waiting:e.
+    all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no password",v=ey(d,r);return{
     version:$r,conditions:Vs(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(m),fenced:l.saved.fenced,
     isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:mr(l),why:{...p,password:y,staleVotes:d.staleVotes?.why},transition:o,
     ...s.length>0&&{listeners:Object.fromEntries(s.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,settingChanges:v.
-    settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}var uA={reason:"GatewayDown",message:"\
-    the gateway, through which clients connect, is down."};function Zh(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(n),a=s?.refusal??(n.isGatewayDown?uA:void 0),
-    {minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:dd(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.saved.fenced,workload:i&&s?.history.status(
+    settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}var pA={reason:"GatewayDown",message:"\
+    the gateway, through which clients connect, is down."};function ey(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(n),a=s?.refusal??(n.isGatewayDown?pA:void 0),
+    {minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:cd(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.saved.fenced,workload:i&&s?.history.status(
     o.now()),volume:e?.last,certificate:t.renewal?.status,clockAheadMs:t.clockSkew?.aheadMs,memoryLimit:t.memoryLimit?.status,settingChanges:t.settingsGuard.status,
     changedUsers:i&&s?.changedUsers}}var Vo=class{waiting=new Set;get size(){return this.waiting.size}hold(e,n,r){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.
-    waiting.add(o),()=>this.end(o)}recheck(){for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var Go=require("node:crypto");function cd(t,e){return(0,Go.createHmac)("sha256",e).update(t).digest("hex")}function ny(t,e,n){return cd(`switchover ${t} ${e}`,n)}
-    function ld(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Go.timingSafeEqual)(n,r)}var pA=2e3;async function ry({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return fA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,pA))}),As(s.status)}async function fA(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>zn)return{status:413,body:`The request body mu\
-    st not exceed ${zn} bytes.`};try{let{text:r,value:s}=await Os(t);if(!mA(r,String(t.headers[Ki]),n))return{status:401,body:"The signature is invalid. Sign the re\
-    quest body with the topology's password."};let o=Ru(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...As(i),status:409}:{...As(i),status:i.
-    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function mA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
-    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,Me(i,"replication")])).some(i=>ld(e,cd(t,i)))}async function sy(t,e){if(!e)return{status:503,body:"The agent is\
-     starting."};try{let{text:n,value:r}=await Os(t);return hA(n,String(t.headers[Ki]),e)?xo(e.settings.runDir,Ha(r))?{status:202,body:"The result will appear in /s\
+    waiting.add(o),()=>this.end(o)}recheck(){for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var Go=require("node:crypto");function ld(t,e){return(0,Go.createHmac)("sha256",e).update(t).digest("hex")}function ry(t,e,n){return ld(`switchover ${t} ${e}`,n)}
+    function ud(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Go.timingSafeEqual)(n,r)}var fA=2e3;async function sy({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return mA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
+    r.hold(d,a,fA))}),As(s.status)}async function mA(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>zn)return{status:413,body:`The request body mu\
+    st not exceed ${zn} bytes.`};try{let{text:r,value:s}=await Os(t);if(!hA(r,String(t.headers[Ki]),n))return{status:401,body:"The signature is invalid. Sign the re\
+    quest body with the topology's password."};let o=Au(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...As(i),status:409}:{...As(i),status:i.
+    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function hA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
+    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,Me(i,"replication")])).some(i=>ud(e,ld(t,i)))}async function oy(t,e){if(!e)return{status:503,body:"The agent is\
+     starting."};try{let{text:n,value:r}=await Os(t);return yA(n,String(t.headers[Ki]),e)?xo(e.settings.runDir,Va(r))?{status:202,body:"The result will appear in /s\
     tatus."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check the Job's password. With ACL user\
-    s, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function hA(t,e,{settings:n,passwords:r,
-    userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[Xe(o),Xe(i),...d].some(l=>ld(e,ny(n.topology,t,l)))}var yA=200,gA=gn+100;function oy({port:t,bind:e,endpoints:n,longPolls:r}){let s=d=>{ry(d,n.incarnation(),r).then(c=>Qn(d.response,c))},o=({request:d,response:c})=>{
-    sy(d,n.switchover()).then(l=>Qn(c,l))},i=()=>({status:200,body:gc(n.status()),contentType:"application/json"}),a=({response:d},c,l)=>{n.refresh(c).then(()=>Qn(d,
-    l()))};return hu({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[rn]:s,[hm]:o},get:{[rn]:s,"/livez":()=>Rs(n.livez()),"/startedz":()=>Rs(n.startedz()),
-    "/readyz":d=>SA(d,n),"/metrics":d=>a(d,yA,()=>yu(n.metrics())),"/status":d=>d.query.has("refresh")?a(d,gA,i):i()}})}function SA({query:t},e){let n=od.find(r=>r===
-    t.get("of"));return n?Rs(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${od.join(", ")}, got '${t.get("of")??""}'`}}function iy(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Ud(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Al(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var ay=require("node:net");function dy(t){let e=t("master");return e?t("replica")?e===id?"receiving":e.certain?"none":"unsure":"replica":"master"}var vA=5e3,wA=2e3,bA=1024,EA=/^\n{1,64}$/,
-    Yo=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,ay.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=wA,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
-    ()=>this.send(),vA).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
-    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>bA?e.destroy():e.write(`${this.lastSent}\
+    s, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function yA(t,e,{settings:n,passwords:r,
+    userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[Xe(o),Xe(i),...d].some(l=>ud(e,ry(n.topology,t,l)))}var gA=200,SA=gn+100;function iy({port:t,bind:e,endpoints:n,longPolls:r}){let s=d=>{sy(d,n.incarnation(),r).then(c=>Qn(d.response,c))},o=({request:d,response:c})=>{
+    oy(d,n.switchover()).then(l=>Qn(c,l))},i=()=>({status:200,body:Sc(n.status()),contentType:"application/json"}),a=({response:d},c,l)=>{n.refresh(c).then(()=>Qn(d,
+    l()))};return yu({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[rn]:s,[ym]:o},get:{[rn]:s,"/livez":()=>Rs(n.livez()),"/startedz":()=>Rs(n.startedz()),
+    "/readyz":d=>vA(d,n),"/metrics":d=>a(d,gA,()=>gu(n.metrics())),"/status":d=>d.query.has("refresh")?a(d,SA,i):i()}})}function vA({query:t},e){let n=id.find(r=>r===
+    t.get("of"));return n?Rs(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${id.join(", ")}, got '${t.get("of")??""}'`}}function ay(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Hd(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Ml(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var dy=require("node:net");function cy(t){let e=t("master");return e?t("replica")?e===ad?"receiving":e.certain?"none":"unsure":"replica":"master"}var wA=5e3,bA=2e3,EA=1024,RA=/^\n{1,64}$/,
+    Yo=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,dy.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=bA,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
+    ()=>this.send(),wA).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
+    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>EA?e.destroy():e.write(`${this.lastSent}\
 
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>EA.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>RA.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var br=require("node:net");var RA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},AA=22,MA=3e5,xA=4,OA=511,qo=class{constructor(e){this.props=e;this.limits=
-    {...RA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/xA)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    `)}};var br=require("node:net");var AA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},MA=22,xA=3e5,OA=4,PA=511,qo=class{constructor(e){this.props=e;this.limits=
+    {...AA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/OA)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,br.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:MA},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,br.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:xA},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",a=>{this.logError(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith(
-    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:OA,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(g("error",{},`${this.
+    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:PA,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(g("error",{},`${this.
     props.of} listener: ${e}`)),this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.
-    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new ud(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
+    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new pd(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
     closeIfStalled(),addBuffered:s=>{this.bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
-    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=PA(this.props.inside).finally(()=>{this.probing=void 0}),
-    this.probing}};function PA({host:t,plain:e}){return new Promise(n=>{let r=(0,br.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
-    !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ud=class{constructor(e,n,r,s){this.outer=e;this.inside=
+    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=TA(this.props.inside).finally(()=>{this.probing=void 0}),
+    this.probing}};function TA({host:t,plain:e}){return new Promise(n=>{let r=(0,br.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
+    !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var pd=class{constructor(e,n,r,s){this.outer=e;this.inside=
     n;this.limits=r;this.events=s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
     "end",()=>{this.inner||this.destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
     this.isDestroyed||(this.isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.
-    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===AA?s:r,a=(0,br.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
+    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===MA?s:r,a=(0,br.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
     this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on(
     "data",d=>this.forward(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
     pause();let s=e.writableLength;if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
     (this.bufferedBytes-=s,this.events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;
     (e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once(
-    "close",()=>clearTimeout(r)),e.destroySoon()})}};var TA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
-    | test-password | diagnose SCAN_MS]",bn;async function IA(t){let e=Gh(process.env);if(t.length===0)return kA(e);if(t[0]==="connect"){let n=await eh(e,t.slice(1));
+    "close",()=>clearTimeout(r)),e.destroySoon()})}};var IA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
+    | test-password | diagnose SCAN_MS]",bn;async function kA(t){let e=Yh(process.env);if(t.length===0)return _A(e);if(t[0]==="connect"){let n=await th(e,t.slice(1));
     process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ko(()=>Uh(e,t.slice(1)));if(t[0]==="salvage")return Fh(e,t.slice(1),console.log);if(t[0]==="cli-logi\
-    n")return Ko(async()=>Ym(e,t.slice(1)));if(t[0]==="test-password")return Ko(()=>th(e,(0,cy.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ko(()=>dh(e,Number(
-    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${TA}, got '${t.join(" ")}'`);t[0]==="promot\
-    e"?pe(await Dh(e,t[1])):process.stdout.write(await ct(e))}async function Ko(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
-    exitCode=1}}async function kA(t){kp(t,pe);let e=new Bo,n=new Or(()=>e.realNow()),r=new Vo,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new vo(t.dataDir):void 0,
-    a=ty(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>bn);await oy({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Yo(
-    ()=>dy(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>Kd({settings:t,waiting:be=>n.set("agent",be)}),l=t.tls&&await c();l&&Qd(t,l),s.hasNames=
-    !0;let u=await si(t,t.passwordFile,"passwords",n),p=await Fd(t,u,n),f=await $d(t,n),m=l??await c();await Rr(()=>hd(t.dataDir),{delayMs:1e3,onError:({message:be})=>n.
-    set("agent",be,"error")}),n.clear("agent");let v=Ir(t,m),S=iy(t,v),E=Pu(t,m,v,Lr(t.runDir)),w=as(t,f,m),{usersDir:P,passwordsDir:V}=t,j=P===void 0?void 0:new Vt(
-    V,P,je(t)),R=new Ur(t,u,j);await wu(t.dataDir,pe),bn=new To({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ko(()=>Hh(e,t.slice(1)));if(t[0]==="salvage")return $h(e,t.slice(1),console.log);if(t[0]==="cli-logi\
+    n")return Ko(async()=>qm(e,t.slice(1)));if(t[0]==="test-password")return Ko(()=>nh(e,(0,ly.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ko(()=>ch(e,Number(
+    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${IA}, got '${t.join(" ")}'`);t[0]==="promot\
+    e"?pe(await Fh(e,t[1])):process.stdout.write(await ct(e))}async function Ko(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
+    exitCode=1}}async function _A(t){_p(t,pe);let e=new Bo,n=new Or(()=>e.realNow()),r=new Vo,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new vo(t.dataDir):void 0,
+    a=ny(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>bn);await iy({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Yo(
+    ()=>cy(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>Xd({settings:t,waiting:be=>n.set("agent",be)}),l=t.tls&&await c();l&&Jd(t,l),s.hasNames=
+    !0;let u=await si(t,t.passwordFile,"passwords",n),p=await $d(t,u,n),f=await jd(t,n),m=l??await c();await Rr(()=>yd(t.dataDir),{delayMs:1e3,onError:({message:be})=>n.
+    set("agent",be,"error")}),n.clear("agent");let v=Ir(t,m),S=ay(t,v),E=Tu(t,m,v,Lr(t.runDir)),w=as(t,f,m),{usersDir:P,passwordsDir:V}=t,j=P===void 0?void 0:new Vt(
+    V,P,je(t)),R=new Ur(t,u,j);await bu(t.dataDir,pe),bn=new To({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
     userPasswords:j,clock:e,log:pe,changed:()=>bn?.changed()},n,()=>{r.recheck(),d.update()}),pe(g("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
-    "server":""}${t.hasSentinel?" sentinel":""}`})),await bn.start(),o.push(..._A(t,bn));for(let be of o)be.start();let ye=await tc({settings:t},m);pe(g("addresses-\
-    changed",{names:Object.keys(ye).join(","),to:Object.values(ye).join(",")})),process.exit(0)}function _A(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
+    "server":""}${t.hasSentinel?" sentinel":""}`})),await bn.start(),o.push(...NA(t,bn));for(let be of o)be.start();let ye=await nc({settings:t},m);pe(g("addresses-\
+    changed",{names:Object.keys(ye).join(","),to:Object.values(ye).join(",")})),process.exit(0)}function NA(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
     downAfter:a}=t,d={bind:n,staleMs:a,log:pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=is(t,l);return p?[new qo({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
-    l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function ly(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
+    l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function uy(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
     `
     `);pe(g("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await bn?.stop(),process.exit(0)});process.on("u\
-    ncaughtException",ly);process.on("unhandledRejection",ly);IA(process.argv.slice(2)).catch(t=>{pe(g("error",{},t.message)),process.exit(1)});
+    ncaughtException",uy);process.on("unhandledRejection",uy);kA(process.argv.slice(2)).catch(t=>{pe(g("error",{},t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1

@@ -546,8 +546,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-0deedc7a
-      ConfigMap/shard-a-agent-690a8575
+      ConfigMap/shard-a-agent-baa0cad6
+      ConfigMap/shard-a-agent-d5776711
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -732,8 +732,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -914,9 +912,9 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-0deedc7a
+                  name: shard-a-agent-baa0cad6
               - configMap:
-                  name: shard-a-agent-690a8575
+                  name: shard-a-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288
@@ -1620,8 +1618,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-0deedc7a
-      ConfigMap/shard-b-agent-690a8575
+      ConfigMap/shard-b-agent-baa0cad6
+      ConfigMap/shard-b-agent-d5776711
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1806,8 +1804,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -1988,9 +1984,9 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-0deedc7a
+                  name: shard-b-agent-baa0cad6
               - configMap:
-                  name: shard-b-agent-690a8575
+                  name: shard-b-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288
@@ -2694,8 +2690,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-0deedc7a
-      ConfigMap/shard-c-agent-690a8575
+      ConfigMap/shard-c-agent-baa0cad6
+      ConfigMap/shard-c-agent-d5776711
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -2880,8 +2876,6 @@ spec:
             - --max-old-space-size=48
             - --max-semi-space-size=1
             - --v8-pool-size=1
-            - --no-lazy
-            - --no-flush-bytecode
             - /etc/redis-sentinel/config/agent.cjs
           env:
             - name: NAMESPACE
@@ -3062,9 +3056,9 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-0deedc7a
+                  name: shard-c-agent-baa0cad6
               - configMap:
-                  name: shard-c-agent-690a8575
+                  name: shard-c-agent-d5776711
         - name: auth
           secret:
             defaultMode: 288
