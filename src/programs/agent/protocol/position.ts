@@ -97,7 +97,9 @@ export function hasLongestFile(holder: Position, all: readonly Position[]): bool
 export function stillHolds(now: Position, reported: Position): boolean {
   if (reported.stream) return now.stream?.id === reported.stream.id && now.stream.offset >= reported.stream.offset;
   if (now.epoch !== reported.epoch || now.wasMaster !== reported.wasMaster) return false;
-  return !reported.file || (now.file !== undefined && compareFiles(now.file, reported.file) >= 0);
+  // A file without a mark has no known end, so only a new repair shows that the file has become shorter.
+  if (!reported.file) return now.repair === undefined || now.repair === reported.repair;
+  return now.file !== undefined && compareFiles(now.file, reported.file) >= 0;
 }
 
 /** Returns a positive number if `one` is later than `other`, and 0 if both are equal. */

@@ -125,8 +125,8 @@ export function beginTerm(member: Member, server: SealedServer, needsDisk: boole
 function skipsLastMaster({ ordinal, record, ballot, peers }: Member, { position }: Choice): boolean {
   const { master, isWritable } = record.term;
   if (ballot.isWritable || !isWritable || master === undefined) return false;
-  const hasPromised = peers.some((peer) => peer.ordinal === master && peer.ballot.epoch === ballot.epoch);
-  return position.epoch === 0 || (master !== ordinal && !hasPromised);
+  const hasSeenBallot = peers.some((peer) => peer.ordinal === master && peer.ballot.epoch === ballot.epoch);
+  return position.epoch === 0 || (master !== ordinal && !hasSeenBallot);
 }
 
 /** Returns the term of the member's ballot, or undefined if no master is known to have begun it. */

@@ -63,6 +63,8 @@ it.each<[string, boolean, Position, Position]>([
   ['has lost its mark', false, LONGER, { epoch: 5, maxEpoch: 5 }],
   ["no longer has a master's file", false, fileAt(5, 10, MASTER), fileAt(5, 10)],
   ['has the same unmarked file', true, UNMARKED, UNMARKED],
+  ['has lost the end of its unmarked file', false, UNMARKED, { ...UNMARKED, repair: 'torn' }],
+  ['has the same torn file', true, { ...UNMARKED, repair: 'torn' }, { ...UNMARKED, repair: 'torn' }],
   ['has lost its unmarked file', false, UNMARKED, WIPED],
 ])('a chosen server that %s still holds its data: %s', (_, holds, reported, now) => {
   expect(stillHolds(now, reported)).toBe(holds);
