@@ -283,6 +283,8 @@ export class Agent implements DriverHost {
   async start(): Promise<void> {
     const { hasServer, bind, local: host, gatewayPort: port } = this.context.settings;
     if (port !== undefined) this.gateway = new GatewayMonitor(this.context, { host, port });
+    // Otherwise, the next election would open the file while clients are waiting.
+    if (this.observed.epochRecord) this.executor.enqueueWrite('open-record', () => this.recordFile.prepare());
     this.peerNetwork.start();
     this.watchFiles();
     this.driver.runOnce();

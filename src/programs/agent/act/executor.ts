@@ -38,7 +38,7 @@ export class Executor {
    * The queue of writes to the volume. They run in sequence, so that flags such as `incomplete` are on disk before a
    * server starts.
    */
-  private writeQueue: Promise<void> = Promise.resolve();
+  private writeQueue: Promise<unknown> = Promise.resolve();
   private readonly unwritten = new Set<VolumeFact>();
 
   constructor(
@@ -185,7 +185,7 @@ export class Executor {
   }
 
   /** Runs a job after all earlier jobs that write to the volume. */
-  enqueueWrite(what: string, job: () => Promise<void>): void {
+  enqueueWrite(what: string, job: () => Promise<unknown>): void {
     this.writeQueue = this.writeQueue.then(job).catch((error: Error) => this.failed(what, error));
   }
 

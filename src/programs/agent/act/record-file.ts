@@ -41,14 +41,20 @@ export class RecordFile {
     }
   }
 
+  /** Opens the file and flushes its directory, so that the first write needs only one flush. */
+  async prepare(): Promise<FileHandle> {
+    this.file ??= await this.open();
+    return this.file;
+  }
+
   /** Resolves once the record is on disk. */
   async write(record: EpochRecord): Promise<void> {
     const compressed = deflateRawSync(JSON.stringify(record), { memLevel: 4, windowBits: 10 });
     const sector = Buffer.alloc(SECTOR_BYTES);
     if (compressed.copy(sector, CHECKSUM_BYTES) < compressed.length) throw new Error('the record exceeds one sector');
     checksumOf(sector.subarray(CHECKSUM_BYTES)).copy(sector);
-    this.file ??= await this.open();
-    const { bytesWritten } = await this.file.write(sector, 0, SECTOR_BYTES, 0);
+    const file = await this.prepare();
+    const { bytesWritten } = await file.write(sector, 0, SECTOR_BYTES, 0);
     if (bytesWritten < SECTOR_BYTES) throw new Error(`only ${bytesWritten} bytes of ${this.path} were written`);
   }
 
