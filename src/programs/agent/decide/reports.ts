@@ -4,7 +4,7 @@ import type { AgentReport, MemberAddress, ObservedState } from './observed-state
 /** The interval at which an agent shows its peers that it is alive. */
 export const HEARTBEAT_MS = 1000;
 /** The heartbeat interval of a `durable` master's agent. The other agents detect a lost node by a late heartbeat. */
-export const MASTER_HEARTBEAT_MS = 400;
+export const MASTER_HEARTBEAT_MS = HEARTBEAT_MS / 2;
 /** An agent counts as reachable until it has missed two heartbeats. */
 const REACHABLE_MS = 2.5 * HEARTBEAT_MS;
 

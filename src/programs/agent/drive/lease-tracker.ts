@@ -2,8 +2,7 @@ import type { ObservedState } from '../decide/observed-state.js';
 
 /**
  * The master's lease counts as held without interruption if its renewals arrive at most this far apart. Renewals are
- * due
- * every 250 ms, or every 400 ms in `durable`.
+ * due every 250 ms, or every 500 ms in `durable`.
  */
 const MAX_RENEWAL_GAP_MS = 800;
 

@@ -11,10 +11,12 @@ import {
   type PasswordSurvey,
   decidePassword as realDecide,
 } from '../decide/password.js';
-import { Periodic } from './periodic.js';
+import { nextDue } from './periodic.js';
 
-/** The interval at which the agent checks whether a password rotation must start or advance. */
-const DECISION_INTERVAL_MS = 1000;
+/** The interval at which the agent checks whether a password rotation can advance. */
+const ROTATION_INTERVAL_MS = 1000;
+/** The interval at which the agent checks for a new password. The kubelet itself takes about a minute to update a Secret. */
+const SECRET_CHECK_INTERVAL_MS = 3000;
 /**
  * The maximum number of times that `decidePassword` runs in a row. It may run more than once, because one rotation step
  * can lead directly to the next, such as from `accept` to `use`.
@@ -52,7 +54,7 @@ export interface PasswordHost {
   log(event: AgentEvent): void;
 }
 
-/** Runs `decidePassword` at a fixed interval, and executes the resulting steps of the password rotation. */
+/** Runs `decidePassword` periodically, and executes the resulting steps of the password rotation. */
 export class PasswordDriver {
   status: PasswordStatus = { state: 'rotating', text: 'not checked yet' };
   private memory = newPasswordMemory();
@@ -60,7 +62,7 @@ export class PasswordDriver {
   private readonly applying = new Set<PasswordProcess>();
   private survey?: PasswordSurvey;
   private surveying = false;
-  private readonly schedule = new Periodic(DECISION_INTERVAL_MS);
+  private checkedAt = Number.NEGATIVE_INFINITY;
   /** Counts the password changes, so that replies from before a change are discarded. */
   private generation = 0;
 
@@ -72,8 +74,15 @@ export class PasswordDriver {
 
   /** Runs `decidePassword` if it is due, and returns the time of the next run. */
   tick(now: number): number {
-    if (this.schedule.startIfDue(now)) this.run(true);
-    return this.schedule.due;
+    if (now >= this.due) {
+      this.checkedAt = now;
+      this.run(true);
+    }
+    return this.due;
+  }
+
+  private get due(): number {
+    return nextDue(this.checkedAt, this.status.state === 'stable' ? SECRET_CHECK_INTERVAL_MS : ROTATION_INTERVAL_MS);
   }
 
   private run(isPollDue: boolean): void {

@@ -173,7 +173,9 @@ export class PeerPollers<Query> {
   private addConfirmation(): PeerPoller<Query> {
     const { plan, transport, now, changed, unchanged } = this.props;
     const confirm = transport.confirmQuery((round) => {
-      const isSame = round.replicas === this.confirmed?.replicas && round.replicas >= plan.minReplicas;
+      // WAIT returns as soon as enough replicas have confirmed, so any count above that minimum is chance.
+      const isSame =
+        this.confirmed !== undefined && Math.min(round.replicas, this.confirmed.replicas) >= plan.minReplicas;
       this.confirmed = round;
       // Each confirmation must renew the lease.
       return isSame && !plan.detectNodeLoss;

@@ -42,7 +42,8 @@ export class PeerNetwork {
   private readonly sessions = new Set<PeerSession>();
   private readonly byOrdinal = new Map<number, PeerSession>();
   private readonly heartbeats = new Periodic(HEARTBEAT_MS);
-  private masterHeartbeats?: NodeJS.Timeout;
+  /** The timer for a master's additional heartbeat between two regular ones. */
+  private extraHeartbeat?: NodeJS.Timeout;
   private payload = '';
   private isClosed = false;
   private server?: Server;
@@ -62,30 +63,33 @@ export class PeerNetwork {
 
   /** Sends the heartbeats if they are due, in a wake-up of the main loop. Returns when to call this method again. */
   tick(now: number): number {
-    if (this.heartbeats.startIfDue(now) && !this.masterHeartbeats) this.heartbeat(HEARTBEAT_MS);
+    if (this.heartbeats.startIfDue(now)) {
+      for (const session of this.sessions) session.heartbeat();
+      this.extraHeartbeat?.refresh();
+    }
     return this.heartbeats.due;
   }
 
   publish(report: AgentReport): void {
     this.payload = JSON.stringify(report);
     if (report.isLeading && this.props.detectsNodeLoss) {
-      this.masterHeartbeats ??= setInterval(() => this.heartbeat(MASTER_HEARTBEAT_MS), MASTER_HEARTBEAT_MS).unref();
+      this.extraHeartbeat ??= setTimeout(() => this.broadcast(''), MASTER_HEARTBEAT_MS).unref();
     } else {
-      clearInterval(this.masterHeartbeats);
-      this.masterHeartbeats = undefined;
+      clearTimeout(this.extraHeartbeat);
+      this.extraHeartbeat = undefined;
     }
-    for (const session of this.sessions) session.send(this.payload);
+    this.broadcast(this.payload);
   }
 
   close(): void {
     this.isClosed = true;
-    clearInterval(this.masterHeartbeats);
+    clearTimeout(this.extraHeartbeat);
     this.server?.close();
     for (const { socket } of this.sessions) socket.destroy();
   }
 
-  private heartbeat(intervalMs: number): void {
-    for (const session of this.sessions) session.heartbeat(intervalMs);
+  private broadcast(payload: string): void {
+    for (const session of this.sessions) session.send(payload);
   }
 
   private dial(ordinal: number): void {
@@ -167,8 +171,8 @@ class PeerSession {
     this.socket.write(`${signatures.join(',')} ${payload}\n`);
   }
 
-  heartbeat(elapsedMs: number): void {
-    this.silentMs += elapsedMs;
+  heartbeat(): void {
+    this.silentMs += HEARTBEAT_MS;
     if (this.silentMs > SILENCE_TIMEOUT_MS) this.socket.destroy();
     else this.send('');
   }
