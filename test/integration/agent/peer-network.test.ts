@@ -65,6 +65,12 @@ async function intercepted(target: string | undefined, props: Partial<PeerNetwor
 }
 
 describe('two agents', () => {
+  it("exchange more heartbeats from a durable master's agent than from a replica's", async () => {
+    const master = await agent([], { detectsNodeLoss: true }, { ...report(0), isLeading: true });
+    const replica = await agent([master.host], { detectsNodeLoss: true }, { ...report(1), isLeading: false });
+    await until(() => replica.reports.length >= master.reports.length + 3, 'three additional heartbeats', 15_000);
+  });
+
   it('exchange their reports, and repeat the same object as a heartbeat', async () => {
     const listener = await agent([]);
     const dialer = await agent([listener.host]);

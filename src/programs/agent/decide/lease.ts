@@ -204,9 +204,9 @@ export function decideNodeLoss(
   if (!plan.detectNodeLoss) return idle(memory, 'node loss detection is off in this topology');
   const info = runningInfo(observed);
   const master = info?.role === 'replica' && info.master !== plan.me ? info.master : undefined;
-  const lateMs = plan.holdsReplies ? MASTER_HEARTBEAT_MS + 100 : PROBE_AFTER_MS;
+  const lateMs = plan.holdsReplies ? MASTER_HEARTBEAT_MS + PROBE_INTERVAL_MS : PROBE_AFTER_MS;
   const since = master === memory.master ? memory.since : now;
-  if (master === undefined || lease === undefined || master !== memory.master || now - lease.renewedAt < lateMs) {
+  if (master === undefined || lease === undefined || master !== memory.master || now < lease.renewedAt + lateMs) {
     return idle({ master, since }, 'the master is reachable', { lease: lateMs });
   }
   if (isNodeLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT_NEEDS);
