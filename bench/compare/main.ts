@@ -35,10 +35,14 @@ export async function main(args: readonly string[]): Promise<number> {
     for (const rehearsal of [baseline, current]) rehearsal.start();
     await Promise.all([baseline.healthy(), current.healthy()]);
     const goals: boolean[] = [];
+    const start = cpuTicks();
     if (idleSeconds > 0) goals.push(await compareIdleCpu(baseline, current, idleSeconds));
     if (times > 0) goals.push(await compareOutages(baseline, current, 'crash', times));
     if (times > 0) goals.push(await compareOutages(baseline, current, 'switchover', times));
-    console.log(`${values.profile}, ${current.engine} ${current.version}, load average ${loadavg()[0]?.toFixed(1)}`);
+    const end = cpuTicks();
+    const steal = Math.round((100 * (end.stolen - start.stolen)) / (end.all - start.all));
+    const noise = `load average ${loadavg()[0]?.toFixed(1)}, CPU steal ${steal}%`;
+    console.log(`${values.profile}, ${current.engine} ${current.version}, ${noise}`);
     return goals.every(Boolean) ? 0 : 1;
   } finally {
     await Promise.all([baseline.close(), current.close()]);
@@ -100,6 +104,12 @@ async function measureOutage(rehearsal: Rehearsal, fault: Fault): Promise<number
   if (deleted) rehearsal.start([master]);
   await rehearsal.healthy();
   return Math.round(writer.gapMs(from));
+}
+
+/** Reads the CPU time since boot. The load average does not show the time that a hypervisor gives to other machines. */
+function cpuTicks(): { all: number; stolen: number } {
+  const ticks = readFileSync('/proc/stat', 'utf8').split(/\s+/).slice(1, 9).map(Number);
+  return { all: sum(ticks), stolen: ticks.at(-1) ?? 0 };
 }
 
 function sum(values: readonly number[]): number {
