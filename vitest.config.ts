@@ -1,7 +1,7 @@
 // The mode selects the suite. Without one, Vitest runs the quick tier; see test/support/tiers.ts.
 //   --mode slow      the slow tier
 //   --mode long      the long tier, or a share of it with --shard
-//   --mode cluster   the end-to-end tests on a real cluster (npm run test:cluster)
+//   --mode cluster   the end-to-end tests on a real cluster (npm run test:cluster); CLUSTER_LONG=yes adds the long ones
 //   --mode faults    the fault catalogue on a real cluster (npm run test:faults)
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -28,6 +28,7 @@ const EXCLUSIVE =
  * The slowest test files. They start first, so that no worker is still busy with one after all others have finished.
  */
 const SLOWEST = [
+  'integration/gateway/relay',
   'integration/topology/tls-transition',
   'integration/topology/state-alerts',
   'integration/topology/other-clients',
@@ -139,20 +140,26 @@ function localSuite(tier: Tier | 'all'): TestUserConfig {
 const CLUSTER_TIMEOUTS = { testTimeout: 25 * 60_000, hookTimeout: 10 * 60_000 };
 
 function clusterSuite(): TestUserConfig {
-  const common = {
+  const hasLongTests = process.env.CLUSTER_LONG === 'yes';
+  const exclude = hasLongTests ? [] : filesOutside('quick');
+  const prefix = hasLongTests ? 'long-' : '';
+  const common: ProjectOptions = {
     ...CLUSTER_TIMEOUTS,
-    tags: [{ name: 'long', ...(process.env.CLUSTER_LONG !== 'yes' && { skip: true }) }],
+    exclude,
+    tags: [{ name: 'long' }],
+    runner: hasLongTests ? undefined : 'test/support/tier-runner.ts',
+    env: { TEST_TIER: hasLongTests ? 'all' : 'quick' },
   };
   return {
     globalSetup: 'test/e2e/cluster/support/global-setup.ts',
     projects: [
-      project('shared', 0, {
+      project(`${prefix}shared`, 0, {
         ...common,
         include: ['test/e2e/cluster/**/*.test.ts'],
-        exclude: [EXCLUSIVE],
+        exclude: [...exclude, EXCLUSIVE],
         maxWorkers: 2,
       }),
-      project('exclusive', 1, { ...common, include: [EXCLUSIVE], maxWorkers: 1 }),
+      project(`${prefix}exclusive`, 1, { ...common, include: [EXCLUSIVE], maxWorkers: 1 }),
     ],
   };
 }

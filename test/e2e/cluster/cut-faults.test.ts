@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -7,7 +8,7 @@ import { ClientPod } from './support/client-pod.js';
 import { Cutover, type RunningCutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { canControlNodes, hasTime, nodeFault, within } from './support/environment.js';
+import { canControlNodes, nodeFault, within } from './support/environment.js';
 import { nodeOf, recordSeries, SIGKILL } from './support/faults.js';
 import { Load } from './support/load.js';
 import { NodeAgents } from './support/node-agents.js';
@@ -57,7 +58,7 @@ const OBSERVED_MS = 12_000;
 /** The Service through which the applications reach the Sentinels. The cutover switches it. */
 const SERVICE = 'application';
 
-describe.runIf(hasTime)('a fault during a cutover under write load', () => {
+describe('a fault during a cutover under write load', () => {
   let source: Deployment;
   let target: Deployment;
   let client: ClientPod;

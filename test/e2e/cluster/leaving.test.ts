@@ -1,9 +1,10 @@
+// @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
 import { check } from '../../support/load/checker.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { hasTime, within } from './support/environment.js';
+import { within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { FILLING_SECONDS, fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
@@ -16,7 +17,7 @@ import { sleep } from './support/wait.js';
 /** How long the load runs before and after the cutover. */
 const WRITING_MS = 20_000;
 
-it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 writes per second', async () => {
+it('a topology with 2 GB migrates to a stock Redis at 2,000 writes per second', async () => {
   const manifest = await synthesized('leaving.yaml');
   const topology = await Deployment.create(manifest, 'leaving');
   onTestFinished(() => topology.delete());

@@ -1,10 +1,10 @@
+// @module-tag long
 import { it, onTestFinished } from 'vitest';
 import { IMAGES } from '../../../src/contract/versions/images.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { hasTime } from './support/environment.js';
 import { fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
 import { expectSeamlessCutover } from './support/loaded-cut.js';
@@ -19,11 +19,11 @@ migrateFrom: { server: redis-old, password: { name: redis } }
 `;
 const OLD = 'deployment/old-redis';
 
-it.runIf(hasTime).each([
+it.each([
   ['7.0.15', 'redis'],
   ['7.0.15', 'valkey'],
   ['8.0.2', 'valkey'],
-])('a plain Redis %s with 2 GB moves to a topology of %s under load (CLUSTER_LONG)', async (version, engine) => {
+])('a plain Redis %s with 2 GB moves to a topology of %s under load', async (version, engine) => {
   const objects = objectsOf(`${TOPOLOGY}engine: ${engine}\n`) as unknown as KubeObject[];
   const topology = await Deployment.create(RenderedTopology.from(objects, 'cache'), `plain-${version[0]}-${engine}`);
   onTestFinished(() => topology.delete());

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { withoutNamespace } from '../../../src/cli/shared/manifest-input.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
-import { hasTime, namespaceOf } from './support/environment.js';
+import { namespaceOf } from './support/environment.js';
 import { Kubectl } from './support/kubectl.js';
 
 // Checks that `diff` predicts exactly the edits that a real API server rejects. The namespaces allow no pods.
@@ -76,7 +76,7 @@ for (const change of Object.values({ ...CHANGES, ...BARE })) {
   EDITS.set(before, [...(EDITS.get(before) ?? []), after]);
 }
 
-describe.skipIf(!hasTime)('the API server rejects exactly the edits that diff predicts (CLUSTER_LONG)', () => {
+describe('the API server rejects exactly the edits that diff predicts', { tags: 'long' }, () => {
   it.each([...EDITS])('%j', async (before, edits) => {
     const old = objectsOf(before);
     const [announced, others] = [new Map<string, KubeObject>(), new Map<string, KubeObject>()];

@@ -1,15 +1,15 @@
+// @module-tag long
 import { it, onTestFinished } from 'vitest';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { hasTime } from './support/environment.js';
 import { fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
 import { expectSeamlessCutover } from './support/loaded-cut.js';
 import { synthesized } from './support/synth.js';
 
-it.runIf(hasTime)('a topology with 2 GB is renamed at 2,000 writes per second', async () => {
+it('a topology with 2 GB is renamed at 2,000 writes per second', async () => {
   const [first, second] = await Promise.all([synthesized('first.yaml'), synthesized('second.yaml')]);
   const topology = await Deployment.create(first, 'renamed');
   onTestFinished(() => topology.delete());

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Persistence, Profile, Tls, type TlsTransition } from '../../../src/index.js';
 import { objectsOf } from '../../integration/topology/support/rehearsed.js';
@@ -5,7 +6,6 @@ import { check } from '../../support/load/checker.js';
 import { ClientPod } from './support/client-pod.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { hasTime } from './support/environment.js';
 import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -42,7 +42,7 @@ afterAll(() => deployment?.delete());
 
 // Three rolling updates take five minutes. test/integration/topology/tls-transition.test.ts rehearses the same steps in
 // both directions.
-it.skipIf(!hasTime)('enabling TLS in three updates loses no write of plaintext or TLS clients (CLUSTER_LONG)', () =>
+it('enabling TLS in three updates loses no write of plaintext or TLS clients', () =>
   withDiagnostics([deployment], async () => {
     const { kubectl, client: secure } = deployment;
     const plain = new ClientPod(kubectl, { ...secure.props, name: 'plain', tls: undefined });
@@ -70,8 +70,7 @@ it.skipIf(!hasTime)('enabling TLS in three updates loses no write of plaintext o
     await judged(before);
     await enter('only');
     await judged(encrypted);
-  }),
-);
+  }));
 
 /** Waits until all Sentinels report the master by its hostname. */
 async function tellsNames({ kubectl, client, manifest }: Deployment): Promise<void> {

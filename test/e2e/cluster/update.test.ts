@@ -1,9 +1,10 @@
+// @module-tag long
 import { expect, it } from 'vitest';
 import { earlierReleases } from '../../support/earlier-releases.js';
 import { check } from '../../support/load/checker.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { hasTime, within } from './support/environment.js';
+import { within } from './support/environment.js';
 import { recordSeries } from './support/faults.js';
 import { provideImages } from './support/images.js';
 import { Load } from './support/load.js';
@@ -22,8 +23,8 @@ const present = RenderedTopology.of('production');
 const releases = earlierReleases<KubeObject>('production').map((release, age) => ({ ...release, age }));
 
 // Twice a rolling update takes four minutes. It is rehearsed each time, there and back, in test/integration/topology/upgrade.test.ts.
-it.skipIf(!hasTime).for(releases)(
-  'an upgrade from $name and its rollback lose no write at 2,000 writes per second (CLUSTER_LONG)',
+it.for(releases)(
+  'an upgrade from $name and its rollback lose no write at 2,000 writes per second',
   async ({ name, objects, age }, { skip, onTestFinished }) => {
     skip(objects.length === 0, 'git does not know that release');
     const before = RenderedTopology.from(objects, `production of ${name}`);
