@@ -155,6 +155,10 @@ export abstract class AgentProcess {
 
 /** The timeout for connecting, in milliseconds. It matches src/programs/agent/observe/link.ts. */
 const CONNECT_TIMEOUT_MS = 1000;
+/** How long an agent waits for a reply. A command that times out counts as failed, but may still be executed. */
+export const COMMAND_TIMEOUT_MS = 1000;
+/** The time until a container's launcher reacts to a file that the agent has written. */
+export const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
  * Sends a reply to the agent.
@@ -193,22 +197,23 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
     this.send((respond) => query(respond, askedAt), done);
   }
 
-  /** Sends a command. `done` is called once, with the reply or after `timeout` milliseconds. */
-  order(
-    query: (respond: Respond) => void,
-    timeout: number,
-    done: (result: OrderResult, end: RequestEnd) => void,
-  ): void {
-    const finish = once((end: RequestEnd) => done(resultOf(end), end));
-    this.agent.later(timeout, () => finish('silent'));
+  /** Sends a command. `done` is called once, with the reply or after `COMMAND_TIMEOUT_MS`. */
+  order(query: (respond: Respond) => void, done?: (result: OrderResult, end: RequestEnd) => void): void {
+    const finish = once((end: RequestEnd) => done?.(resultOf(end), end));
+    this.agent.later(COMMAND_TIMEOUT_MS, () => finish('silent'));
     this.send(query, finish);
+  }
+
+  /** Sends a command whose reply has no value. The process refuses the command if `run` returns false. */
+  command(run: () => unknown, done?: (result: OrderResult) => void): void {
+    this.order((respond) => respond(run() === false ? false : () => {}), done);
   }
 
   /**
    * Calls the function `read` in the connected server or Sentinel. `done` receives the result, or undefined if no reply
    * arrives in time.
    */
-  query<T>(read: () => T, timeout: number, done: (value: T | undefined, end: RequestEnd) => void): void {
+  query<T>(read: () => T, done: (value: T | undefined, end: RequestEnd) => void): void {
     let received: T | undefined;
     const query = (respond: Respond) => {
       const value = read();
@@ -216,7 +221,7 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
         received = value;
       });
     };
-    this.order(query, timeout, (_, end) => done(received, end));
+    this.order(query, (_, end) => done(received, end));
   }
 
   abort(): void {

@@ -1,3 +1,4 @@
+import type { Invariant } from './environment.js';
 import { depthOf } from './history.js';
 import type { WriteLedger } from './ledger.js';
 import type { SimulatedPod } from './pod.js';
@@ -18,7 +19,6 @@ export interface Cluster extends RelayWorld {
 interface MasterTerm {
   readonly server: SimulatedServer;
   readonly number: number;
-  readonly since: number;
 }
 
 /**
@@ -104,7 +104,7 @@ export class Checks {
         this.checkNeeded(other.server, server);
     }
     this.lateOrder = false;
-    this.currentTerms.push({ server, number: term, since: this.now });
+    this.currentTerms.push({ server, number: term });
   }
 
   termEnded(server: SimulatedServer): void {
@@ -229,39 +229,10 @@ export class Checks {
     return this.world.pods[host]?.state === 'running' && !this.wasDisturbed(host, FAULT_AFTERMATH_MS);
   }
 
-  lost(writes: readonly number[]): void {
-    if (writes.length > 0)
-      this.world.violated(
-        'a confirmed write is lost',
-        `${writes.length} lost in total, starting with write number ${writes[0]}`,
-      );
-  }
-
-  lostInPlannedStop(writes: readonly number[]): void {
-    if (writes.length > 0)
-      this.world.violated(
-        'a planned stop lost a write',
-        `${writes.length} lost in total, starting with write number ${writes[0]}`,
-      );
-  }
-
-  /**
-   * Records a violation for each problem that remains at the end of a run. An empty argument means no problem.
-   * @param outdatedCredentials Describes an outdated password or certificate that is still in use.
-   * @param staleVotes The name of a Sentinel that still counts stale "master down" votes.
-   */
-  changed(outdatedCredentials: string, staleVotes: string): void {
-    if (outdatedCredentials !== '')
-      this.world.violated('an old password or certificate is in use', outdatedCredentials);
-    if (staleVotes !== '') this.world.violated('stale votes still count', staleVotes);
-  }
-
-  notAlive(what: string): void {
-    this.world.violated('no master after the faults', what);
-  }
-
-  notHealthy(what: string): void {
-    this.world.violated('not healthy after the faults', what);
+  /** Reports a violation of `invariant` unless `writes`, the numbers of the lost writes, is empty. */
+  lost(writes: readonly number[], invariant: Invariant = 'a confirmed write is lost'): void {
+    if (writes.length === 0) return;
+    this.world.violated(invariant, `${writes.length} lost in total, starting with write number ${writes[0]}`);
   }
 }
 

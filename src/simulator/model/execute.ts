@@ -1,21 +1,13 @@
-import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
+import type { MemberAddress, OrderResult } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
 import type { HostOrder } from '../../programs/agent/drive/driver.js';
 import type { MutableSentinelState } from '../../programs/agent/drive/peer-state.js';
-import type { AgentProcess, Respond } from './agent-process.js';
+import { type AgentProcess, COMMAND_TIMEOUT_MS, FILE_SIGNAL_DELAY_MS, type Respond } from './agent-process.js';
 import { dataOn } from './inspect.js';
-import { voteFor } from './queries.js';
 import type { Sentinel } from './sentinel.js';
+import { isMasterDown } from './sentinel-failover.js';
 import type { SimulatedServer } from './server.js';
 import { mark } from './server-commands.js';
-
-/** The timeout for a command, in milliseconds. A command that times out counts as failed, but may still be executed. */
-const COMMAND_TIMEOUT_MS = 1000;
-/**
- * The time that a signal from the agent takes to reach another container through the pod's in-memory volume, in
- * milliseconds.
- */
-const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
  * Executes an action (`order`) that the agent has decided on. This is the simulated counterpart of the real agent's
@@ -99,12 +91,11 @@ export function execute(agent: AgentProcess, order: HostOrder): void {
       });
       return;
     case 'mark':
-      agent.serverConnection(agent.plan.me).order(
-        (respond) =>
+      agent
+        .serverConnection(agent.plan.me)
+        .order((respond) =>
           mark(own as SimulatedServer, order.epoch, order.offset, (done) => respond(done ? () => {} : false)),
-        COMMAND_TIMEOUT_MS,
-        () => {},
-      );
+        );
       return;
     case 'set-role':
       sendToLocal(agent, (server) => setRole(agent, server, order), order.number);
@@ -152,7 +143,13 @@ function probe({ world, host, driver }: AgentProcess, { machine, number }: Extra
 /** Sends a command to this pod's server. The reply is an error if `run` returns false. */
 function sendToLocal(agent: AgentProcess, run: (server: SimulatedServer) => unknown, number?: number): void {
   const server = agent.pod.server as SimulatedServer;
-  send(agent, agent.plan.me, (respond) => respond(run(server) === false ? false : () => {}), number);
+  const { me } = agent.plan;
+  const done = (result: OrderResult) => {
+    agent.driver.peers.expireServer(me);
+    agent.driver.results.set(number, result);
+    agent.changed();
+  };
+  agent.serverConnection(me).command(() => run(server), done);
 }
 
 /** Changes the server's role like src/programs/agent/act/role-changer.ts. Returns false if the server refuses. */
@@ -178,49 +175,22 @@ function setRole(
   return true;
 }
 
-/** Sends a command to a server, records the result, and marks the server's observed state as stale. */
-function send(
-  agent: AgentProcess,
-  address: MemberAddress,
-  query: (respond: Respond) => void,
-  number: number | undefined,
-): void {
-  const { peers, results } = agent.driver;
-  agent.serverConnection(address).order(query, COMMAND_TIMEOUT_MS, (result) => {
-    peers.expireServer(address);
-    results.set(number, result);
-    agent.changed();
-  });
-}
-
 function sendToSentinel(agent: AgentProcess, address: MemberAddress, run: (sentinel: Sentinel) => unknown): void {
   const sentinel = agent.world.sentinelAt(address) as Sentinel;
-  agent.sentinelConnection(address).order(
-    (respond) => respond(run(sentinel) === false ? false : () => {}),
-    COMMAND_TIMEOUT_MS,
-    () => {},
-  );
+  agent.sentinelConnection(address).command(() => run(sentinel));
 }
 
 function requestVotes(agent: AgentProcess, number: number, epoch: number, candidate: string): void {
   for (const address of agent.plan.sentinels) {
     const sentinel = agent.world.sentinelAt(address) as Sentinel;
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;
-    agent.sentinelConnection(address).order(
-      (respond) => {
-        const vote = voteFor(
-          sentinel,
-          number,
-          seen.view?.monitored ?? seen.view?.master ?? agent.plan.me,
-          epoch,
-          candidate,
-        );
-        respond(() => {
-          seen.vote = vote;
-        });
-      },
-      COMMAND_TIMEOUT_MS,
-      () => agent.changed(),
-    );
+    const query = (respond: Respond) => {
+      const master = seen.view?.monitored ?? seen.view?.master ?? agent.plan.me;
+      const vote = isMasterDown(sentinel, master, epoch, candidate);
+      respond(() => {
+        seen.vote = { order: number, leader: vote.leader ?? '*', epoch: vote.epoch };
+      });
+    };
+    agent.sentinelConnection(address).order(query, () => agent.changed());
   }
 }

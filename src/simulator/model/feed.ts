@@ -1,5 +1,6 @@
 import type { Branch } from './history.js';
 import type { ServerState } from './server-state.js';
+import { REPL_TIMEOUT } from './setting.js';
 
 interface FeedingServer extends ServerState {
   readonly lease: { readonly renewals: number };
@@ -167,7 +168,7 @@ export class Feed {
       const stream = () => replica.link.streamed(link, branch, count, at, ackAsked, renewals);
       this.server.replicate(replica, stream, slot.since);
     }
-    if (this.waits.length > 0) this.endWaits();
+    if (this.waits.length > 0) this.end((wait) => this.confirmedBy(wait.offset) >= wait.replicas);
   }
 
   /**
@@ -184,10 +185,6 @@ export class Feed {
     this.waits.push({ offset, replicas, done, endsAt });
     this.checkWaits(endsAt);
     this.askForAcks();
-  }
-
-  private endWaits(): void {
-    this.end(({ offset, replicas }) => this.confirmedBy(offset) >= replicas);
   }
 
   /**
@@ -240,9 +237,8 @@ export class Feed {
   /** Disconnects replicas that have timed out, and recounts replicas for `min-replicas-to-write`. Runs every second. */
   cron(): void {
     const { server } = this;
-    const { replTimeout } = server.world.engine;
     for (const slot of this.slots) {
-      if (slot.state === 'online' && server.now - slot.ackAt > replTimeout + 1000) this.disconnect(slot);
+      if (slot.state === 'online' && server.now - slot.ackAt > REPL_TIMEOUT + 1000) this.disconnect(slot);
     }
     this.refresh();
   }

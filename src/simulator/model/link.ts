@@ -3,6 +3,7 @@ import type { FedReplica, Feed } from './feed.js';
 import type { Branch } from './history.js';
 import type { ServerFile } from './server-file.js';
 import type { ServerState } from './server-state.js';
+import { REPL_TIMEOUT } from './setting.js';
 
 /** A server at either end of a replication link. */
 interface LinkedServer extends ServerState {
@@ -50,16 +51,13 @@ export class MasterLink {
       const { number } = this;
       server.replicate(old, () => old.feed.remove(server, number), this.since);
     }
-    this.number++;
-    this.master = master;
     if (master === undefined) {
-      this.state = 'none';
-      this.downSince = undefined;
-      this.resumable = false;
+      this.forget();
       return;
     }
+    this.number++;
+    this.master = master;
     if (wasMaster) this.resumable = true;
-    this.state = 'idle';
     this.connect();
   }
 
@@ -123,15 +121,9 @@ export class MasterLink {
     server.feed.disconnectAll();
     server.loadFullSync(branch, count, offset, () => {
       if (number !== this.number) return;
-      if (this.lost) {
-        // The replica only now reads what arrived during loading, and finds the connection closed.
-        this.resumable = true;
-        this.downSince = server.now;
-        this.state = 'idle';
-        this.connect();
-        return;
-      }
       this.state = 'up';
+      // The replica only now reads what arrived during loading, and may find the connection closed.
+      if (this.lost) return this.reconnect();
       this.downSince = undefined;
       this.resumable = true;
       this.lastIoAt = server.now;
@@ -187,7 +179,6 @@ export class MasterLink {
       this.downSince = this.server.now;
       this.resumable = true;
     }
-    this.state = 'idle';
     this.connect();
   }
 
@@ -199,7 +190,7 @@ export class MasterLink {
     const feeds = master.life === this.masterLife && master.responsive;
     if (this.state === 'copying' && feeds && server.network.connects(server.host, master.host))
       this.lastIoAt = server.now;
-    const late = server.now - this.lastIoAt > server.world.engine.replTimeout;
+    const late = server.now - this.lastIoAt > REPL_TIMEOUT;
     if (late && (this.state === 'up' || this.state === 'connecting' || this.state === 'copying')) this.reconnect();
     else if (this.state === 'idle') this.connect();
     else if (this.state === 'up') this.acknowledge();

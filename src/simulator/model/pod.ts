@@ -270,18 +270,17 @@ export class SimulatedPod<Agent extends PodAgent = PodAgent> {
       this.hookReleased = undefined;
       this.stopSidecars();
     } else if (this.state === 'running') {
-      this.later(backOff(this.world.random, this.serverContainer.restarts++), () =>
-        this.set(this.serverContainer, 'waiting'),
-      );
+      this.restart(this.serverContainer);
     }
   }
 
   sentinelEnded(): void {
     this.set(this.sentinelContainer, 'absent');
-    if (this.state !== 'running') return;
-    this.later(backOff(this.world.random, this.sentinelContainer.restarts++), () =>
-      this.set(this.sentinelContainer, 'waiting'),
-    );
+    if (this.state === 'running') this.restart(this.sentinelContainer);
+  }
+
+  private restart(container: ContainerState): void {
+    this.later(backOff(this.world.random, container.restarts++), () => this.set(container, 'waiting'));
   }
 
   // Pod termination.

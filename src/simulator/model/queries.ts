@@ -1,10 +1,9 @@
-import type { MasterView, MemberAddress, Vote } from '../../programs/agent/decide/observed-state.js';
+import type { MasterView, MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import { isEquivalentInfo, isEquivalentView } from '../../programs/agent/decide/steady-state.js';
 import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
 import type { ConfirmationResult } from '../../programs/agent/drive/transport.js';
 import type { SimulatedQuery } from './agent-process.js';
 import type { Sentinel } from './sentinel.js';
-import { isMasterDown } from './sentinel-failover.js';
 import { publish, type SimulatedServer } from './server.js';
 import { infoOf } from './server-commands.js';
 
@@ -62,7 +61,7 @@ export function sentinelQueries(
     view: (respond, askedAt) => {
       const view = viewOf(sentinel);
       respond(() => {
-        const reported = withLink(view, seen.view?.hasLinkedReplica);
+        const reported = { ...view, hasLinkedReplica: seen.view?.hasLinkedReplica };
         const isSame = isEquivalentView(reported, seen.view);
         seen.view = reported;
         seen.viewAt = askedAt;
@@ -71,31 +70,13 @@ export function sentinelQueries(
     },
     replicas: (respond, askedAt) => {
       const flags = flagsOfReplicas(sentinel);
-      const linked = hasLinkedReplica(sentinel);
+      const hasLinkedReplica = sentinel.replicas.some(({ linkUp }) => linkUp);
       respond(() => {
         seen.replicas = flags;
         seen.replicasAt = askedAt;
-        if (isOwn && seen.view) seen.view = withLink(seen.view, linked);
+        if (isOwn && seen.view) seen.view = { ...seen.view, hasLinkedReplica };
       });
     },
-  };
-}
-
-function withLink(view: MasterView, hasLinkedReplica: boolean | undefined): MasterView {
-  const { master, epoch, subjectivelyDown, objectivelyDown, failoverInProgress, elected, met, heardMs } = view;
-  return {
-    master,
-    epoch,
-    subjectivelyDown,
-    objectivelyDown,
-    failoverInProgress,
-    elected,
-    met,
-    heardMs,
-    monitored: view.monitored,
-    isForced: view.isForced,
-    downAfter: view.downAfter,
-    hasLinkedReplica,
   };
 }
 
@@ -115,11 +96,8 @@ export function viewOf(sentinel: Sentinel): MasterView {
     downAfter: sentinel.downAfter,
     heardMs: now - pongAt,
     isForced: sentinel.forced,
+    hasLinkedReplica: undefined,
   };
-}
-
-function hasLinkedReplica(sentinel: Sentinel): boolean {
-  return sentinel.replicas.some((instance) => instance.linkUp);
 }
 
 /** Returns each replica's flags by address, as `SENTINEL REPLICAS` reports them. */
@@ -130,9 +108,7 @@ function flagsOfReplicas(sentinel: Sentinel): Map<MemberAddress, string> {
     if (instance.subjectivelyDown) flags += ',s_down';
     if (instance.disconnected) flags += ',disconnected';
     if (instance.promoted) flags += ',promoted';
-    if (instance.reconf === 'sent') flags += ',reconf_sent';
-    if (instance.reconf === 'inprog') flags += ',reconf_inprog';
-    if (instance.reconf === 'done') flags += ',reconf_done';
+    if (instance.reconf !== '') flags += `,reconf_${instance.reconf}`;
     result.set(instance.address, flags);
   }
   return result;
@@ -158,9 +134,4 @@ export function flagsOfOthers(sentinel: Sentinel): string[][] {
 /** Whether the Sentinel considers any server or other Sentinel subjectively down. */
 export function seesDown(sentinel: Sentinel): boolean {
   return [sentinel.master, ...sentinel.replicas, ...sentinel.others].some(({ subjectivelyDown }) => subjectivelyDown);
-}
-
-export function voteFor(sentinel: Sentinel, order: number, old: MemberAddress, epoch: number, candidate: string): Vote {
-  const { leader, epoch: inEpoch } = isMasterDown(sentinel, old, epoch, candidate);
-  return { order, leader: leader ?? '*', epoch: inEpoch };
 }

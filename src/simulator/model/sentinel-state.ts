@@ -196,10 +196,6 @@ export class Instance {
     return this.target.address;
   }
 
-  private get process(): Process {
-    return this.target;
-  }
-
   /** Whether a command sent now would get an immediate reply. */
   private get answers(): boolean {
     return this.hasAnswered(this.sentinel.now);
@@ -207,12 +203,12 @@ export class Instance {
 
   /** Whether the reply to a command sent at the time `at` has arrived. */
   private hasAnswered(at: number): boolean {
-    const { process, sentinel } = this;
+    const { target, sentinel } = this;
     return (
       this.connected &&
       !this.held &&
-      process.hasAnswered(at) &&
-      sentinel.network.flows(sentinel.host, process.host, this.connectedAt)
+      target.hasAnswered(at) &&
+      sentinel.network.flows(sentinel.host, target.host, this.connectedAt)
     );
   }
 
@@ -247,14 +243,14 @@ export class Instance {
 
   /** Maintains the connection on each timer run: detects a close, reconnects, and processes pending replies. */
   tick(): void {
-    const { process, sentinel } = this;
-    if (this.connected && (!process.alive || process.life !== this.life)) {
-      if (sentinel.network.flows(sentinel.host, process.host, this.connectedAt)) this.disconnect();
+    const { target, sentinel } = this;
+    if (this.connected && (!target.alive || target.life !== this.life)) {
+      if (sentinel.network.flows(sentinel.host, target.host, this.connectedAt)) this.disconnect();
     }
     if (this.disconnected && sentinel.now - this.triedAt >= sentinel.pingPeriod) this.connect();
     if (!this.connected) return;
     // Unblock the connection even if the server is busy, because a server with a slow disk may never be idle.
-    if (this.held && process.alive && !process.stopped && !(this.target as SimulatedServer).isPaused) {
+    if (this.held && target.alive && !target.stopped && !(this.target as SimulatedServer).isPaused) {
       this.held = false;
       const { queue } = this;
       this.queue = [];
@@ -268,7 +264,7 @@ export class Instance {
   }
 
   private connect(): void {
-    const { process, sentinel } = this;
+    const { target, sentinel } = this;
     this.triedAt = sentinel.now;
     this.disconnected = false;
     this.connected = false;
@@ -277,16 +273,16 @@ export class Instance {
     this.pingedAt = sentinel.now;
     this.connectedAt = sentinel.now;
     const { triedAt } = this;
-    sentinel.network.connect(sentinel.host, process.host, () => {
+    sentinel.network.connect(sentinel.host, target.host, () => {
       if (this.triedAt !== triedAt || this.disconnected || this.connected) return;
-      const handshake = process.alive ? process.handshake({ used: sentinel.passwords.used }) : 'untrusted';
+      const handshake = target.alive ? target.handshake({ used: sentinel.passwords.used }) : 'untrusted';
       if (handshake === 'untrusted') {
         this.disconnect();
         return;
       }
       this.isDenied = handshake === 'denied';
       this.connected = true;
-      this.life = process.life;
+      this.life = target.life;
       this.connectedAt = sentinel.now;
       if (this.answers && sentinel.responsive) this.pong();
     });
@@ -310,7 +306,7 @@ export class Instance {
     const { now } = this.sentinel;
     this.pongAt = now;
     // Any error other than LOADING and MASTERDOWN counts as no reply.
-    if (this.isDenied || this.process.refusesPing) return;
+    if (this.isDenied || this.target.refusesPing) return;
     this.availableAt = now;
     this.pingPendingAt = 0;
   }
@@ -333,24 +329,21 @@ export class Instance {
 
   /** Sends a command that runs in the target process. It is queued if the connection is blocked. */
   command(run: () => void): void {
-    const { sentinel, process } = this;
+    const { target, sentinel } = this;
     if (this.isDenied) return;
     if (this.held) {
       this.queue.push(run);
       return;
     }
     const { life } = this;
-    sentinel.network.send(sentinel.host, process.host, () => process.receive(run, undefined, life), this.connectedAt);
+    sentinel.network.send(sentinel.host, target.host, () => target.receive(run, undefined, life), this.connectedAt);
   }
 
   /** Sends a PUBLISH. If the target is a master whose writes are paused, the command blocks the connection. */
   publish(run: () => void): void {
     if (this.isDenied || !this.hasAnswered(this.sentinel.now - 500)) return;
-    if (
-      this.kind !== 'sentinel' &&
-      (this.target as SimulatedServer).isPaused &&
-      (this.target as SimulatedServer).role === 'master'
-    ) {
+    const server = this.target as SimulatedServer;
+    if (this.kind !== 'sentinel' && server.isPaused && server.role === 'master') {
       this.held = true;
       this.queue.push(run);
     } else {

@@ -28,16 +28,9 @@ export class Sentinel extends SentinelState {
     this.downAfter = world.engine.downAfter;
     this.configEpoch = state.configEpoch;
     this.leaderEpoch = state.leaderEpoch;
-    this.leader = undefined;
     this.currentEpoch = Math.max(state.currentEpoch, state.configEpoch, state.leaderEpoch);
     this.tiltSince = undefined;
-    this.failoverStartAt = Number.NEGATIVE_INFINITY;
-    this.objectivelyDown = false;
-    this.clearFailover();
-    this.master = new Instance(this, world.servers[state.master] as SimulatedServer, 'master');
-    this.replicas = world.servers
-      .filter((server) => server.ordinal !== state.master)
-      .map((server) => new Instance(this, server, 'replica'));
+    this.monitor(world.servers[state.master] as SimulatedServer);
     this.others = world.sentinels
       .filter((sentinel) => sentinel !== this)
       .map((sentinel) => new Instance(this, sentinel, 'sentinel'));
@@ -170,16 +163,9 @@ export class Sentinel extends SentinelState {
   switchTo(server: SimulatedServer): void {
     const { infoAt } = this.master;
     const old = this.master.target as SimulatedServer;
-    this.clearFailover();
-    this.objectivelyDown = false;
-    this.failoverStartAt = Number.NEGATIVE_INFINITY;
-    this.leader = undefined;
-    this.master = new Instance(this, server, 'master');
+    this.monitor(server);
     // As in sentinel.c, the next INFO is not sent any earlier because of the switch.
     this.master.infoAt = infoAt;
-    this.replicas = this.world.servers
-      .filter((other) => other !== server)
-      .map((other) => new Instance(this, other, 'replica'));
     this.flush();
     this.world.note(() => [
       this.name,
@@ -188,8 +174,48 @@ export class Sentinel extends SentinelState {
     this.world.configured(this);
   }
 
+  /** Starts to monitor `server` as the master, and discards the state of the previous master and its replicas. */
+  private monitor(server: SimulatedServer): void {
+    this.clearFailover();
+    this.objectivelyDown = false;
+    this.failoverStartAt = Number.NEGATIVE_INFINITY;
+    this.leader = undefined;
+    this.master = new Instance(this, server, 'master');
+    this.replicas = this.world.servers
+      .filter((other) => other !== server)
+      .map((other) => new Instance(this, other, 'replica'));
+  }
+
+  /**
+   * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. The reply can make the Sentinel advance a
+   * failover or reconfigure the server.
+   */
   refresh(instance: Instance, server: SimulatedServer): void {
-    processInfo(this, instance, server);
+    const { now } = this;
+    instance.infoAt = now;
+    instance.runId = server.startedAt + 1;
+    const role = server.role;
+    if (role === 'replica') {
+      const follows = server.link.master?.address ?? '';
+      if (follows !== instance.follows) {
+        instance.follows = follows;
+        instance.configChangedAt = now;
+      }
+      instance.linkDownMs = server.link.downMs;
+      instance.linkUp = server.link.state === 'up';
+      instance.priority = server.priority;
+      instance.offset = server.replicaOffset;
+    } else {
+      instance.linkDownMs = 0;
+    }
+    if (role !== instance.roleReported) {
+      instance.roleReported = role;
+      instance.roleReportedAt = now;
+      if (role === 'replica') instance.configChangedAt = now;
+    }
+    if (this.tiltSince !== undefined || instance.kind === 'master') return;
+    if (role === 'master') seenAsMaster(this, instance);
+    else seenAsReplica(this, instance);
   }
 
   /** Handles `SENTINEL FAILOVER`. Returns false if a failover is in progress or no replica can be promoted. */
@@ -222,38 +248,6 @@ export class Sentinel extends SentinelState {
   protected ended(): void {
     this.world.note(() => [this.name, 'has exited']);
   }
-}
-
-/**
- * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. The reply can make the Sentinel advance a
- * failover or reconfigure the server.
- */
-export function processInfo(sentinel: SentinelState, instance: Instance, server: SimulatedServer): void {
-  const { now } = sentinel;
-  instance.infoAt = now;
-  instance.runId = server.startedAt + 1;
-  const role = server.role;
-  if (role === 'replica') {
-    const follows = server.link.master?.address ?? '';
-    if (follows !== instance.follows) {
-      instance.follows = follows;
-      instance.configChangedAt = now;
-    }
-    instance.linkDownMs = server.link.downMs;
-    instance.linkUp = server.link.state === 'up';
-    instance.priority = server.priority;
-    instance.offset = server.replicaOffset;
-  } else {
-    instance.linkDownMs = 0;
-  }
-  if (role !== instance.roleReported) {
-    instance.roleReported = role;
-    instance.roleReportedAt = now;
-    if (role === 'replica') instance.configChangedAt = now;
-  }
-  if (sentinel.tiltSince !== undefined || instance.kind === 'master') return;
-  if (role === 'master') seenAsMaster(sentinel, instance);
-  else seenAsReplica(sentinel, instance);
 }
 
 function seenAsMaster(sentinel: SentinelState, instance: Instance): void {

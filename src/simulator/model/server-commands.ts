@@ -1,6 +1,7 @@
 import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
 import type { WriteReply } from './ledger.js';
 import type { SimulatedServer } from './server.js';
+import { SHUTDOWN_TIMEOUT } from './setting.js';
 
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
@@ -35,7 +36,7 @@ export function handleWrite(
   const index = server.branch.append(server.offset, WRITE_BYTES);
   server.count = index + 1;
   server.world.ledger.accepted(server, write, server.branch, index);
-  server.world.writeAccepted(server);
+  server.world.checks.accepted(server);
   server.changed(1);
   if (replicas === 0) {
     reply({ kind: 'ok', confirmed: 0 });
@@ -119,7 +120,7 @@ export function shutDown(server: SimulatedServer): void {
   if (!server.alive || pauses.untilExit) return;
   pauses.untilExit = server.role === 'master' && !server.loading;
   if (pauses.untilExit) server.receive(() => server.feed.wait(server.offset, server.feed.slots.length, 0, () => {}));
-  const until = server.now + server.world.engine.shutdownTimeout;
+  const until = server.now + SHUTDOWN_TIMEOUT;
   const { life } = server;
   const check = () => {
     const waits = pauses.untilExit && !server.feed.inSync && server.now < until;

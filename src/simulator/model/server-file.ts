@@ -174,64 +174,53 @@ interface QueuedMessage {
   readonly run: () => void;
   readonly since: number;
   readonly channel: Channel;
-  next?: QueuedMessage;
 }
 
 /**
  * A queue that delays a server's outgoing messages until the writes of the current event loop iteration are on disk, as
- * `appendfsync always` does. The queue usually has only one or two messages, so it is a linked list, which uses less
- * memory than an array.
+ * `appendfsync always` does.
  */
 export class Outbox {
   /** Whether this event loop iteration has written data. */
   wrote = false;
-  private isOpen = false;
-  private first?: QueuedMessage = undefined;
-  private last?: QueuedMessage = undefined;
+  /** The messages of this event loop iteration. Undefined between iterations. */
+  private queued?: QueuedMessage[] = undefined;
 
   constructor(private readonly server: ServerState & { readonly file: ServerFile }) {}
 
   /** Queues a message. Returns false if the outbox is not open; the caller must then send the message itself. */
   add(to: number, run: () => void, since = -1, channel: Channel): boolean {
-    if (!this.isOpen) return false;
-    const queued: QueuedMessage = { to, run, since, channel, next: undefined };
-    if (this.last === undefined) this.first = queued;
-    else this.last.next = queued;
-    this.last = queued;
-    return true;
+    this.queued?.push({ to, run, since, channel });
+    return this.queued !== undefined;
   }
 
   /** Starts an event loop iteration. */
   open(): void {
-    this.isOpen = true;
+    this.queued = [];
     this.wrote = false;
   }
 
   /** Ends the iteration and sends the queued messages. If data was written, the server first blocks for an fsync. */
   close(): void {
-    this.isOpen = false;
-    const { server, first } = this;
-    this.first = undefined;
-    this.last = undefined;
+    const { server, queued = [] } = this;
+    this.queued = undefined;
     const took = this.wrote ? server.file.force() : undefined;
     if (took === undefined) {
-      this.flush(first);
+      this.flush(queued);
       return;
     }
     const { branch, count, volume, life } = server;
     server.world.events.after(took, () => {
       if (!server.alive || server.life !== life) return;
       server.file.isSynced(volume, branch, count);
-      if (server.stopped) server.receive(() => this.flush(first));
-      else this.flush(first);
+      if (server.stopped) server.receive(() => this.flush(queued));
+      else this.flush(queued);
     });
     server.occupy(took);
   }
 
-  private flush(first: QueuedMessage | undefined): void {
+  private flush(messages: readonly QueuedMessage[]): void {
     const { network, host } = this.server;
-    for (let message = first; message !== undefined; message = message.next) {
-      network.send(host, message.to, message.run, message.since, message.channel);
-    }
+    for (const { to, run, since, channel } of messages) network.send(host, to, run, since, channel);
   }
 }

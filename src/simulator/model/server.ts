@@ -14,10 +14,9 @@ import { Disk, type SimulatedVolume, type Snapshot } from './volume.js';
 /** The part of the simulation that a server reports to. */
 export interface ServerWorld extends SimulationEnvironment {
   readonly ledger: WriteLedger;
+  readonly checks: { accepted(server: SimulatedServer): void; termEnded(server: SimulatedServer): void };
   readonly hostileClient?: { readonly server: ServerState; replicasOf(server: ServerState): ServerInfo['replicas'] };
   newTerm(server: SimulatedServer): number;
-  termEnded(server: SimulatedServer): void;
-  writeAccepted(server: SimulatedServer): void;
   clientsDropped(server: SimulatedServer): void;
   leaseRenewed(server: ServerState): void;
 }
@@ -45,11 +44,11 @@ export class SimulatedServer extends ServerState {
   priority = 0;
   /** The epoch whose replicas this server accepts. It stands for the ACL user of that epoch. */
   admittedEpoch?: number;
-  readonly feed: Feed;
-  readonly link: MasterLink;
-  readonly file: ServerFile;
+  readonly feed: Feed = new Feed(this);
+  readonly link: MasterLink = new MasterLink(this);
+  readonly file: ServerFile = new ServerFile(this);
   readonly lease = new SimulatedLease(this);
-  readonly pauses: Pause;
+  readonly pauses: Pause = new Pause(this);
   changes = 0;
   /**
    * This server's number in the run's sequence of masters: 1 for the first master, 2 for the next, and so on. The
@@ -68,10 +67,6 @@ export class SimulatedServer extends ServerState {
     readonly disk: Disk,
   ) {
     super(world.events, world.network, host);
-    this.feed = new Feed(this);
-    this.link = new MasterLink(this);
-    this.file = new ServerFile(this);
-    this.pauses = new Pause(this);
   }
 
   /** Starts the process and loads the data from the volume. */
@@ -87,7 +82,7 @@ export class SimulatedServer extends ServerState {
     this.previous = undefined;
     this.changes = 0;
     this.pauses.start();
-    this.lease.start();
+    this.lease.end(true);
     this.file.start(skipsFile);
     this.priority = as.priority;
     this.admittedEpoch = undefined;
@@ -201,7 +196,7 @@ export class SimulatedServer extends ServerState {
     if (master === this.world.hostileClient?.server)
       this.world.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
     const wasMaster = this.role === 'master';
-    if (wasMaster) this.world.termEnded(this);
+    if (wasMaster) this.world.checks.termEnded(this);
     this.feed.breakWaits();
     this.lease.end();
     this.role = 'replica';
@@ -294,7 +289,7 @@ export class SimulatedServer extends ServerState {
   }
 
   protected ended(): void {
-    if (this.role === 'master') this.world.termEnded(this);
+    if (this.role === 'master') this.world.checks.termEnded(this);
     this.file.end();
     this.pauses.end();
     this.feed.forget();
@@ -365,10 +360,6 @@ class SimulatedLease {
   end(mayWrite = false): void {
     this.generation++;
     if (mayWrite) this.refuses = false;
-  }
-
-  start(): void {
-    this.end(true);
   }
 
   private after(ms: number, generation: number, run: () => void): void {

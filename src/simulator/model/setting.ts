@@ -3,7 +3,10 @@ import type { PodConfig } from '../../programs/agent/decide/observed-state.js';
 import type { Latency } from './network.js';
 import { Random } from './random.js';
 
-export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
+export const PROFILE_NAMES = ['strict', 'durable', 'default', 'cache'] as const;
+export type ProfileName = (typeof PROFILE_NAMES)[number];
+
+export const SEVERITIES = ['few', 'many', 'beyond'] as const;
 /**
  * The severity of a run's faults.
  *
@@ -11,7 +14,7 @@ export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
  * - `many`: several faults at once, affecting a minority of the pods.
  * - `beyond`: any number of faults at once. The topology must recover unless a pod or a volume is lost for good.
  */
-export type FaultSeverity = 'few' | 'many' | 'beyond';
+export type FaultSeverity = (typeof SEVERITIES)[number];
 
 /** The settings of the simulated servers and Sentinels. Durations are in milliseconds. */
 export interface SimulatedEngineSettings {
@@ -19,8 +22,6 @@ export interface SimulatedEngineSettings {
   readonly maxLag: number;
   readonly fsync: 'always' | 'everysec' | 'none';
   readonly backlogBytes: number;
-  readonly replTimeout: number;
-  readonly shutdownTimeout: number;
   readonly quorum: number;
   readonly downAfter: number;
   readonly failoverTimeout: number;
@@ -37,7 +38,7 @@ export interface SimulatedEngineSettings {
 }
 
 /** The parameters of a run, apart from its fault schedule. Durations are in milliseconds. */
-export interface Setting {
+export interface Setting extends Pick<SettingOptions, 'receives' | 'hostile' | 'switchovers' | 'isDense'> {
   readonly seed: number;
   readonly profile: ProfileName;
   readonly severity: FaultSeverity;
@@ -67,29 +68,18 @@ export interface Setting {
   /** The fraction of writes that are followed by `WAIT`. */
   readonly waitShare: number;
   /**
-   * Whether the topology starts read-only, and a simulated migration loads data into it and then promotes it.
-   * @default false
-   */
-  readonly receives?: boolean;
-  /**
    * The factor by which each pod's agent stretches all of its timeouts. Only the safety checks apply to such a run.
    * @default - 1 for each pod
    */
   readonly timerScales?: readonly number[];
-  /** Whether a hostile client attacks the topology. */
-  readonly hostile?: boolean;
-  /** Whether switchovers are requested just before or after the faults. @default false */
-  readonly switchovers?: boolean;
-  /** Whether the faults are compressed into a few seconds, and the run ends soon after its recovery. @default false */
-  readonly isDense?: boolean;
 }
 
 /**
  * The values of `repl-timeout`, `shutdown-timeout` and `failover-timeout`, in milliseconds. They match the
  * configuration that src/constructs/topology generates.
  */
-const REPL_TIMEOUT = 20_000;
-const SHUTDOWN_TIMEOUT = 20_000;
+export const REPL_TIMEOUT = 20_000;
+export const SHUTDOWN_TIMEOUT = 20_000;
 const FAILOVER_TIMEOUT = 10_000;
 
 /**
@@ -176,8 +166,6 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
       maxLag,
       fsync: values.fsync,
       backlogBytes: random.chance(0.2) ? Math.round(random.scaled(500, 20_000)) : 64 * 2 ** 20,
-      replTimeout: REPL_TIMEOUT,
-      shutdownTimeout: SHUTDOWN_TIMEOUT,
       quorum: Math.floor(sentinels / 2) + 1,
       downAfter,
       failoverTimeout: FAILOVER_TIMEOUT,
@@ -210,28 +198,16 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
   };
 }
 
-export interface Addresses {
-  readonly servers: readonly string[];
-  readonly sentinels: readonly string[];
-}
-
-export function addressesOf({ servers, separateSentinels }: Setting): Addresses {
-  const serverAddresses = Array.from({ length: servers }, (_, place) => `redis-${place}`);
-  if (separateSentinels === 0) return { servers: serverAddresses, sentinels: serverAddresses };
-  return {
-    servers: serverAddresses,
-    sentinels: Array.from({ length: separateSentinels }, (_, at) => `sentinel-${at}`),
-  };
-}
-
 /**
  * Returns the configuration of one pod's agent.
  * @param addresses The servers' and Sentinels' addresses. All pods share the same strings, which makes comparing them
  * faster.
  */
-export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: number, hasServer: boolean): PodConfig {
+export function podConfigOf(setting: Setting, ordinal: number, hasServer: boolean): PodConfig {
   const { separateSentinels, engine } = setting;
-  const { servers: serverAddresses, sentinels: sentinelAddresses } = addresses;
+  const addresses = (prefix: string, length: number) => Array.from({ length }, (_, place) => `${prefix}-${place}`);
+  const serverAddresses = addresses('redis', setting.servers);
+  const sentinelAddresses = separateSentinels === 0 ? serverAddresses : addresses('sentinel', separateSentinels);
   const hasSentinel = separateSentinels === 0 || !hasServer;
   return {
     ...setting.policy,

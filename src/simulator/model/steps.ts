@@ -6,15 +6,16 @@ import type { PasswordHost, PasswordReply } from '../../programs/agent/drive/pas
 import type { RenewalHost } from '../../programs/agent/drive/renewal.js';
 import type { StaleVotesHost } from '../../programs/agent/drive/stale-votes.js';
 import type { OutcomeKind } from '../../redis/outcome.js';
-import type { AgentProcess, SimulatedConnection } from './agent-process.js';
+import {
+  type AgentProcess,
+  COMMAND_TIMEOUT_MS,
+  FILE_SIGNAL_DELAY_MS,
+  type SimulatedConnection,
+} from './agent-process.js';
 import { once } from './events.js';
 import type { Process } from './process.js';
 import { flagsOfOthers, isStable, seesDown } from './queries.js';
 import type { Sentinel } from './sentinel.js';
-
-/** The timeout for a request, in milliseconds. */
-const REQUEST_TIMEOUT_MS = 1000;
-const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
  * The base class of the simulated I/O for an agent's periodic tasks: rotating passwords, renewing certificates and
@@ -85,23 +86,19 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     const process = (part === 'server' ? server : sentinel) as Process;
     const connection = part === 'server' ? agent.serverConnection(agent.plan.me) : this.ownSentinel;
     const { used, accepted } = active;
-    connection.order(
-      (reply) => {
-        if (step === 'use') {
-          process.passwords = active;
-          // A Sentinel reconnects to its instances when its password changes.
-          if (process === sentinel) sentinel.reconnect();
-        } else {
-          process.passwords = {
-            used: process.passwords.used,
-            accepted: accepted === process.passwords.used ? used : accepted,
-          };
-        }
-        reply(() => {});
-      },
-      REQUEST_TIMEOUT_MS,
-      (result) => done(result === 'done'),
-    );
+    const change = () => {
+      if (step === 'use') {
+        process.passwords = active;
+        // A Sentinel reconnects to its instances when its password changes.
+        if (process === sentinel) sentinel.reconnect();
+      } else {
+        process.passwords = {
+          used: process.passwords.used,
+          accepted: accepted === process.passwords.used ? used : accepted,
+        };
+      }
+    };
+    connection.command(change, (result) => done(result === 'done'));
   }
 
   reconnectSentinel(): void {
@@ -138,7 +135,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     const { agent } = this;
     const { network, events } = agent.world;
     const end = once(done);
-    agent.later(REQUEST_TIMEOUT_MS, () => end('silent'));
+    agent.later(COMMAND_TIMEOUT_MS, () => end('silent'));
     network.connect(agent.host, process.host, () => {
       const since = events.now;
       const reply = (kind: OutcomeKind) => agent.answered(process, since, () => end(kind));
@@ -159,7 +156,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
       return;
     }
     const read = () => seesDown(sentinel);
-    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen = false) => done(seen));
+    this.ownSentinel.query(read, (seen = false) => done(seen));
   }
 }
 
@@ -180,15 +177,10 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
   loadCertificate(): void {
     const { agent } = this;
     const { server, active } = agent.pod;
-    agent.serverConnection(agent.plan.me).order(
-      (reply) => {
-        if (server) server.certificate = active.certificate;
-        agent.world.secrets.certificateLoaded();
-        reply(() => {});
-      },
-      REQUEST_TIMEOUT_MS,
-      () => {},
-    );
+    agent.serverConnection(agent.plan.me).command(() => {
+      if (server) server.certificate = active.certificate;
+      agent.world.secrets.certificateLoaded();
+    });
   }
 
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void {
@@ -212,7 +204,7 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
       return;
     }
     const read = () => server.certificate.id;
-    agent.serverConnection(plan.me).query(read, REQUEST_TIMEOUT_MS, (id) => {
+    agent.serverConnection(plan.me).query(read, (id) => {
       serverCertificate = id;
       end();
     });
@@ -231,7 +223,7 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
       const untrusted = isOwn && expiresAt <= agent.world.events.now;
       return { address, healthy: isStable(sentinel), id: announcer && id, untrusted };
     };
-    agent.sentinelConnection(address).query(read, REQUEST_TIMEOUT_MS, (seen, end) => {
+    agent.sentinelConnection(address).query(read, (seen, end) => {
       if (end === 'untrusted') done({ address, healthy: false, untrusted: true });
       else done(seen ?? { address, healthy: false, away: true });
     });
@@ -242,6 +234,6 @@ export class SimulatedVotes extends StepHost implements StaleVotesHost {
   askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void {
     const sentinel = this.agent.pod.sentinel as Sentinel;
     const read = () => ({ seesMasterUp: isStable(sentinel), others: flagsOfOthers(sentinel) });
-    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen) => done(seen ?? { seesMasterUp: false, others: [] }));
+    this.ownSentinel.query(read, (seen) => done(seen ?? { seesMasterUp: false, others: [] }));
   }
 }

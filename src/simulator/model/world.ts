@@ -1,9 +1,8 @@
 import { type Differences, SimulatedAgent } from './agent.js';
 import { Checks } from './checks.js';
-import { SimulatedReader, SimulatedWriter } from './clients.js';
+import { HostileClient, SimulatedReader, SimulatedWriter } from './clients.js';
 import { type Note, SimulationEnvironment } from './environment.js';
 import { Feeder, ReceivingChecks } from './feeder.js';
-import { HostileClient } from './hostile-client.js';
 import { WriteLedger } from './ledger.js';
 import { SimulatedPod } from './pod.js';
 import type { ProcessPeer } from './process.js';
@@ -14,7 +13,7 @@ import { Sentinel } from './sentinel.js';
 import type { Hello, SentinelState } from './sentinel-state.js';
 import { SimulatedServer } from './server.js';
 import type { ServerState } from './server-state.js';
-import { type Addresses, addressesOf, podConfigOf, type Setting } from './setting.js';
+import { podConfigOf, type Setting } from './setting.js';
 import { Disk } from './volume.js';
 
 /** One simulated topology with its pods, network, clients and invariant checks. */
@@ -41,10 +40,7 @@ export class World extends SimulationEnvironment {
   /** The time at which a server or Sentinel container last started. */
   lastContainerAt = 0;
   private terms = 0;
-  private readonly addresses: Addresses;
   private readonly agentPeers: ProcessPeer[] = [];
-  private readonly byAddress = new Map<string, SimulatedServer>();
-  private readonly sentinelsByAddress = new Map<string, Sentinel>();
 
   constructor(
     setting: Setting,
@@ -55,7 +51,6 @@ export class World extends SimulationEnvironment {
     const { servers, separateSentinels } = setting;
     this.startPriority = differences.startPriority ?? 0;
     this.relayConfirmations = differences.relayConfirmations ?? this.engine.minReplicas;
-    this.addresses = addressesOf(setting);
     const pods = servers + separateSentinels;
 
     this.ledger = new WriteLedger(this);
@@ -76,7 +71,7 @@ export class World extends SimulationEnvironment {
   private addPod(host: number, hasServer: boolean): void {
     const { setting } = this;
     const ordinal = hasServer ? host : host - setting.servers;
-    const defaultPlan = podConfigOf(setting, this.addresses, ordinal, hasServer);
+    const defaultPlan = podConfigOf(setting, ordinal, hasServer);
     const plan = this.differences.plan?.(defaultPlan) ?? defaultPlan;
     const disk = new Disk(new Random(setting.seed, `disk-${host}`), setting.fsyncMs);
     this.disks.push(disk);
@@ -84,20 +79,11 @@ export class World extends SimulationEnvironment {
     if (server) {
       this.servers.push(server);
       if (setting.profile === 'durable') this.relays.push(new SimulatedRelay(this, server));
-      this.byAddress.set(server.address, server);
     }
-    let sentinel: Sentinel | undefined;
-    if (plan.hasSentinel) {
-      sentinel = new Sentinel(
-        this,
-        ordinal,
-        plan.sentinels[ordinal] as string,
-        plan.sentinelIds[ordinal] as string,
-        host,
-      );
-      this.sentinels.push(sentinel);
-      this.sentinelsByAddress.set(sentinel.address, sentinel);
-    }
+    const sentinel = plan.hasSentinel
+      ? new Sentinel(this, ordinal, plan.sentinels[ordinal] as string, plan.sentinelIds[ordinal] as string, host)
+      : undefined;
+    if (sentinel) this.sentinels.push(sentinel);
     const pod = new SimulatedPod<SimulatedAgent>(this, plan, host, server, sentinel);
     this.pods.push(pod);
     server?.watch({ host, closed: () => pod.serverEnded() });
@@ -125,11 +111,11 @@ export class World extends SimulationEnvironment {
   }
 
   serverAt(address: string): SimulatedServer | undefined {
-    return this.byAddress.get(address);
+    return this.servers.find((server) => server.address === address);
   }
 
   sentinelAt(address: string): Sentinel | undefined {
-    return this.sentinelsByAddress.get(address);
+    return this.sentinels.find((sentinel) => sentinel.address === address);
   }
 
   // Notifications from the servers and Sentinels.
@@ -139,14 +125,6 @@ export class World extends SimulationEnvironment {
     this.checks.termStarted(server, term);
     this.receivingChecks?.becomesMaster(server);
     return term;
-  }
-
-  writeAccepted(server: SimulatedServer): void {
-    this.checks.accepted(server);
-  }
-
-  termEnded(server: SimulatedServer): void {
-    this.checks.termEnded(server);
   }
 
   clientsDropped(server: SimulatedServer): void {

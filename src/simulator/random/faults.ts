@@ -4,85 +4,12 @@ import type { Setting } from '../model/setting.js';
 /** The target of a fault: a pod's index, or a role that is resolved when the fault is injected. */
 export type Victim = number | 'master' | 'replica';
 
+// Each of the following groups maps its kinds of faults to their weights in the random draw.
+
 /** The faults that affect credentials: a new password, a renewed certificate, and a certificate that expires. */
-const CHANGES = ['change-password', 'renew-certificate', 'expire-certificate'] as const;
+const CHANGES = { 'change-password': 2, 'renew-certificate': 2, 'expire-certificate': 1 };
 
-const FAILURES = [
-  'kill-server',
-  'kill-server-twice',
-  'hang-server',
-  'kill-sentinel',
-  'hang-sentinel',
-  'kill-agent',
-  'kill-containers',
-  'hang-agent',
-  'freeze-pod',
-  'starve-pod',
-  'slow-disk',
-  'delete-pod',
-  'kill-pod',
-  'crash-node',
-  'isolate-node',
-  'cut-pair',
-  'lose-volume',
-  'damage-file',
-  'stop-all',
-  'roll-all',
-  'kill-sentinels',
-  'stall-connection',
-  'sentinel-failover',
-] as const;
-
-/** Faults that could make `detectNodeLoss` mistake a running node for a lost one. */
-const FALSE_NODE_LOSSES = ['pause-node', 'pause-agents', 'lose-packets', 'delay-packets'] as const;
-
-/** The attacks of a hostile client. */
-const ATTACKS = ['forge-hello', 'announce-replica'] as const;
-
-/** Commands that an operator sends to a server. */
-const OPERATOR_COMMANDS = ['rewrite-file', 'disconnect-replicas', 'disconnect-clients', 'unpause'] as const;
-
-const GATEWAY_FAULTS = ['kill-gateway', 'hang-gateway'] as const;
-
-export const KINDS = [
-  ...FAILURES,
-  ...OPERATOR_COMMANDS,
-  ...GATEWAY_FAULTS,
-  ...FALSE_NODE_LOSSES,
-  ...ATTACKS,
-  ...CHANGES,
-  'switchover',
-] as const;
-
-export type FaultKind = (typeof KINDS)[number];
-
-export type SecretChange = (typeof CHANGES)[number];
-
-export function isChange(kind: FaultKind): kind is SecretChange {
-  return CHANGES.some((change) => change === kind);
-}
-
-export interface Fault {
-  /** The time at which the fault is injected, in milliseconds. */
-  readonly at: number;
-  readonly kind: FaultKind;
-  readonly victim: Victim;
-  /** The duration in milliseconds, or Infinity for a permanent fault. */
-  readonly lasts: number;
-  /** A random number in [0, 1) that determines the fault's details. */
-  readonly chance: number;
-}
-
-export function describeFault({ at, kind, victim, lasts }: Fault): string {
-  const target = typeof victim === 'number' ? `pod ${victim}` : `the ${victim}`;
-  return `at ${(at / 1000).toFixed(3)} s ${kind}, ${target}, ${lasts === Number.POSITIVE_INFINITY ? 'permanently' : `${lasts} ms`}`;
-}
-
-/** The end of the fault period, in milliseconds. */
-export const FAULTS_END = 35_000;
-const FIRST_FAULT = 4000;
-
-const WEIGHTS: Readonly<Record<FaultKind, number>> = {
+const FAILURES = {
   'kill-server': 6,
   'kill-server-twice': 2,
   'hang-server': 5,
@@ -106,23 +33,59 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   'kill-sentinels': 1,
   'stall-connection': 5,
   'sentinel-failover': 3,
-  'pause-node': 4,
-  'pause-agents': 3,
-  'lose-packets': 4,
-  'delay-packets': 3,
-  'forge-hello': 1,
-  'announce-replica': 1,
-  'change-password': 2,
-  'renew-certificate': 2,
-  'expire-certificate': 1,
-  switchover: 1,
-  'rewrite-file': 2,
-  'disconnect-replicas': 2,
-  'disconnect-clients': 1,
-  unpause: 1,
-  'kill-gateway': 2,
-  'hang-gateway': 2,
 };
+
+/** Faults that could make `detectNodeLoss` mistake a running node for a lost one. */
+const FALSE_NODE_LOSSES = { 'pause-node': 4, 'pause-agents': 3, 'lose-packets': 4, 'delay-packets': 3 };
+
+/** The attacks of a hostile client. */
+const ATTACKS = { 'forge-hello': 1, 'announce-replica': 1 };
+
+/** Commands that an operator sends to a server. */
+const OPERATOR_COMMANDS = { 'rewrite-file': 2, 'disconnect-replicas': 2, 'disconnect-clients': 1, unpause: 1 };
+
+const GATEWAY_FAULTS = { 'kill-gateway': 2, 'hang-gateway': 2 };
+
+/** The relative probability with which each kind of fault is drawn. */
+const WEIGHTS = {
+  ...FAILURES,
+  ...OPERATOR_COMMANDS,
+  ...GATEWAY_FAULTS,
+  ...FALSE_NODE_LOSSES,
+  ...ATTACKS,
+  ...CHANGES,
+  switchover: 1,
+};
+
+export const KINDS = kindsOf(WEIGHTS);
+
+export type FaultKind = keyof typeof WEIGHTS;
+
+export type SecretChange = keyof typeof CHANGES;
+
+export function isChange(kind: FaultKind): kind is SecretChange {
+  return kind in CHANGES;
+}
+
+export interface Fault {
+  /** The time at which the fault is injected, in milliseconds. */
+  readonly at: number;
+  readonly kind: FaultKind;
+  readonly victim: Victim;
+  /** The duration in milliseconds, or Infinity for a permanent fault. */
+  readonly lasts: number;
+  /** A random number in [0, 1) that determines the fault's details. */
+  readonly chance: number;
+}
+
+export function describeFault({ at, kind, victim, lasts }: Fault): string {
+  const target = typeof victim === 'number' ? `pod ${victim}` : `the ${victim}`;
+  return `at ${(at / 1000).toFixed(3)} s ${kind}, ${target}, ${lasts === Number.POSITIVE_INFINITY ? 'permanently' : `${lasts} ms`}`;
+}
+
+/** The end of the fault period, in milliseconds. */
+export const FAULTS_END = 35_000;
+const FIRST_FAULT = 4000;
 
 /**
  * The fraction of runs that change the password or the certificate. It is small because a new certificate takes a
@@ -149,11 +112,11 @@ export function losesNothing(faults: readonly Fault[]): boolean {
 }
 
 function failuresOf({ policy }: Setting): FaultKind[] {
-  return [
+  return kindsOf({
     ...FAILURES,
-    ...(policy.detectNodeLoss ? FALSE_NODE_LOSSES : []),
-    ...(policy.holdsReplies ? GATEWAY_FAULTS : []),
-  ];
+    ...(policy.detectNodeLoss && FALSE_NODE_LOSSES),
+    ...(policy.holdsReplies && GATEWAY_FAULTS),
+  });
 }
 
 /** Generates the list of faults for a seed. If `only` is given, the faults are chosen from those kinds. */
@@ -166,8 +129,9 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
   const known = failuresOf(setting);
   const kinds = known.filter((kind) => random.chance(kind === 'kill-server' || severity === 'few' ? 0.8 : 0.5));
   const planned = severity === 'few' && random.chance(0.25);
+  const failures = kindsOf(FAILURES);
   const possible =
-    only ?? (planned ? FAILURES.filter((kind) => HARMLESS.has(kind)) : kinds.length > 0 ? kinds : FAILURES);
+    only ?? (planned ? failures.filter((kind) => HARMLESS.has(kind)) : kinds.length > 0 ? kinds : failures);
   let faults: Fault[] = [];
   for (let index = 0; index < count; index++) {
     const kind = pickWeighted(possible, random);
@@ -241,7 +205,7 @@ function drawSwitchovers({ seed, isDense }: Setting, faults: readonly Fault[]): 
 function drawCommands({ seed, servers, profile }: Setting, faults: readonly Fault[]): Fault[] {
   const random = new Random(seed, 'commands');
   // In the other profiles, CLIENT UNPAUSE lifts the fence, so the split brain that follows is the operator's choice.
-  const kinds = OPERATOR_COMMANDS.filter((kind) => kind !== 'unpause' || profile === 'durable');
+  const kinds = kindsOf(OPERATOR_COMMANDS).filter((kind) => kind !== 'unpause' || profile === 'durable');
   return faults
     .filter(() => random.chance(1 / 3))
     .map(({ at }) => ({
@@ -259,7 +223,7 @@ function drawChanges({ seed }: Setting): Fault[] {
   return [
     {
       at: Math.round(random.between(FIRST_FAULT, FAULTS_END - 10_000)),
-      kind: pickWeighted(CHANGES, random),
+      kind: pickWeighted(kindsOf(CHANGES), random),
       victim: 'master',
       lasts: Math.round(random.between(1000, 10_000)),
       chance: random.next(),
@@ -273,7 +237,7 @@ function drawChanges({ seed }: Setting): Fault[] {
  */
 function drawAttacks({ seed }: Setting): Fault[] {
   const random = new Random(seed, 'attacks');
-  return ATTACKS.map((kind) => {
+  return kindsOf(ATTACKS).map((kind) => {
     const at = Math.round(random.between(2 * FIRST_FAULT, FAULTS_END - 6000));
     return { at, kind, victim: 'master', lasts: FAULTS_END - at, chance: random.next() };
   });
@@ -286,4 +250,8 @@ function pickWeighted(kinds: readonly FaultKind[], random: Random): FaultKind {
     if (draw < 0) return kind;
   }
   return kinds[0] as FaultKind;
+}
+
+function kindsOf(group: Partial<typeof WEIGHTS>): FaultKind[] {
+  return Object.keys(group) as FaultKind[];
 }

@@ -96,20 +96,24 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
 
 /** Runs the simulation until the topology has recovered or a deadline has passed, and checks the recovery. */
 function recover(world: World, schedule: FaultSchedule, faultsEnd: number): RecoveryTracker {
-  const { events, checks } = world;
+  const { events } = world;
   const recovery = new RecoveryTracker(world, schedule, faultsEnd);
   const run = () => events.runUntil(events.now + POLL_INTERVAL_MS);
   while (!recovery.over) run();
   if (!recovery.mustRecover) return recovery;
   const isLate = recovery.masterAfterMs === undefined || recovery.masterAfterMs > MASTER_WITHIN_MS;
-  if (isLate && recovery.canWrite) checks.notAlive(recovery.what || 'no write was acknowledged');
-  else if (recovery.healthyAfterMs === undefined) checks.notHealthy(recovery.what);
-  if (recovery.what !== '') return recovery;
+  if (isLate && recovery.canWrite)
+    world.violated('no master after the faults', recovery.healthProblem || 'no write was acknowledged');
+  else if (recovery.healthyAfterMs === undefined)
+    world.violated('not healthy after the faults', recovery.healthProblem);
+  if (recovery.healthProblem !== '') return recovery;
   const since = events.now;
   const { lost } = schedule.victims;
   const left = () => findOutdatedCredentials(world, lost) || findStaleVotes(world, lost);
   while (left() !== '' && events.now - since < CHANGED_WITHIN_MS) run();
-  checks.changed(findOutdatedCredentials(world, lost), findStaleVotes(world, lost));
+  const [outdated, staleVotes] = [findOutdatedCredentials(world, lost), findStaleVotes(world, lost)];
+  if (outdated !== '') world.violated('an old password or certificate is in use', outdated);
+  if (staleVotes !== '') world.violated('stale votes still count', staleVotes);
   return recovery;
 }
 
@@ -117,7 +121,7 @@ function recover(world: World, schedule: FaultSchedule, faultsEnd: number): Reco
 class RecoveryTracker {
   masterAfterMs?: number;
   healthyAfterMs?: number;
-  private healthProblem = '';
+  healthProblem = '';
   private lastSince = 0;
 
   constructor(
@@ -177,10 +181,6 @@ class RecoveryTracker {
     // After unlimited faults, the only proof of the newest data may be on a pod or a volume that is gone for good.
     return setting.severity !== 'beyond' || (lost.size === 0 && !this.schedule.victims.hasLostData);
   }
-
-  get what(): string {
-    return this.healthProblem;
-  }
 }
 
 /** Checks that the writes which the profile protects still exist. Returns the number of lost acknowledged writes. */
@@ -201,7 +201,7 @@ function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault
   if (policy.strict) checks.lost(missing.confirmed);
   // Without persistence, severity `beyond` can stop every server that holds the data.
   const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
-  if (keepsData && losesNothing(faults)) checks.lostInPlannedStop(missing.acknowledged);
+  if (keepsData && losesNothing(faults)) checks.lost(missing.acknowledged, 'a planned stop lost a write');
   // Only `strict` keeps the latest writes through a full outage.
   const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
   if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
@@ -216,29 +216,21 @@ function copiesOf({ servers, pods }: World): Dataset[] {
   });
 }
 
-export interface Shrunk {
-  readonly faults: readonly Fault[];
-  readonly outcome: SeedOutcome;
-}
-
 /**
  * Reduces a failing schedule to fewer and shorter faults that still violate the invariant. It tries removing half of
  * the faults, then a quarter, and so on down to single faults (Zeller's ddmin). It then repeatedly halves the duration
  * of each remaining fault.
  */
-export function shrink(seed: number, invariant: Invariant, options: SeedOptions = {}): Shrunk {
+export function shrink(seed: number, invariant: Invariant, options: SeedOptions = {}): readonly Fault[] {
   const setting = options.setting ?? drawSetting(seed, options);
-  const attempt = (faults: readonly Fault[]): SeedOutcome | undefined => {
-    const outcome = runSeed(seed, { ...options, setting, faults });
-    return outcome.violations.some((violation) => violation.invariant === invariant) ? outcome : undefined;
-  };
+  const violates = (faults: readonly Fault[]) =>
+    runSeed(seed, { ...options, setting, faults }).violations.some((violation) => violation.invariant === invariant);
   let faults: readonly Fault[] = options.faults ?? drawFaults(setting, options.kinds);
-  let outcome = attempt(faults);
-  if (outcome === undefined) throw new Error(`seed ${seed} does not violate '${invariant}'`);
+  if (!violates(faults)) throw new Error(`seed ${seed} does not violate '${invariant}'`);
   for (let size = Math.ceil(faults.length / 2); faults.length > 0; ) {
-    const found = withoutSome(faults, size, attempt);
+    const found = withoutSome(faults, size, violates);
     if (found) {
-      ({ faults, outcome } = found);
+      faults = found;
       size = Math.min(size, faults.length);
     } else if (size <= 1) break;
     else size = Math.ceil(size / 2);
@@ -248,24 +240,17 @@ export function shrink(seed: number, invariant: Invariant, options: SeedOptions 
       const fault = faults[index] as Fault;
       if (fault.lasts < 100 || fault.lasts === Number.POSITIVE_INFINITY) break;
       const shorter = faults.with(index, { ...fault, lasts: Math.round(fault.lasts / 2) });
-      const found = attempt(shorter);
-      if (!found) break;
+      if (!violates(shorter)) break;
       faults = shorter;
-      outcome = found;
     }
   }
-  return { faults, outcome };
+  return faults;
 }
 
-function withoutSome(
-  faults: readonly Fault[],
-  size: number,
-  attempt: (faults: readonly Fault[]) => SeedOutcome | undefined,
-) {
+function withoutSome(faults: readonly Fault[], size: number, violates: (faults: readonly Fault[]) => boolean) {
   for (let from = 0; from < faults.length; from += size) {
     const rest = faults.filter((_, index) => index < from || index >= from + size);
-    const outcome = attempt(rest);
-    if (outcome) return { faults: rest, outcome };
+    if (violates(rest)) return rest;
   }
   return undefined;
 }

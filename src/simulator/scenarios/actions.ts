@@ -1,5 +1,4 @@
-import type { NamedFault } from './catalogue/fault.js';
-import { CATALOGUE, findFault } from './catalogue.js';
+import { CATALOGUE, findFault, type NamedFault } from './catalogue.js';
 import type { FaultTarget } from './fault-target.js';
 
 /** A fault or repair that is applied at a given time in a scenario. In a URL it is written as `ACT@MS`. */

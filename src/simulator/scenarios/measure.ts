@@ -1,9 +1,8 @@
 import type { Note } from '../model/environment.js';
 import { Random } from '../model/random.js';
+import type { World } from '../model/world.js';
 import { actionOf } from './actions.js';
-import type { NamedFault } from './catalogue/fault.js';
-import { findFault } from './catalogue.js';
-import { lossesOf } from './losses.js';
+import { findFault, type NamedFault } from './catalogue.js';
 import { type Load, ScenarioRun } from './scenario-run.js';
 import type { Shape } from './shape.js';
 
@@ -100,4 +99,22 @@ function longestGap({ world, now }: ScenarioRun, at: number): number {
   }
   // Writes may still be in flight when the run ends, so only a much longer final gap means that they never resumed.
   return now - before > STABLE_FOR_MS + longest ? Number.POSITIVE_INFINITY : longest;
+}
+
+export interface Losses {
+  /** The number of acknowledged writes that the current master lacks. */
+  readonly acknowledged: number;
+  /** The number of writes that were lost although replicas had confirmed them. */
+  readonly confirmed: number;
+}
+
+/**
+ * Counts the acknowledged writes that the newest master lacks, including losses that the guarantees allow. Returns
+ * undefined if there is no master.
+ */
+export function lossesOf(world: World): Losses | undefined {
+  const master = world.newestMaster();
+  if (master === undefined) return undefined;
+  const { acknowledged, confirmed } = world.ledger.missing(master.dataset);
+  return { acknowledged: acknowledged.length, confirmed: confirmed.length };
 }

@@ -2,25 +2,19 @@ import { milliseconds } from '../../constructs/schema/quantities.js';
 import { policyOf } from '../../constructs/topology/members.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { Policy } from '../../contract/policy.js';
-import type { ProfileName } from '../model/setting.js';
+import type { ProfileName, SimulatedEngineSettings } from '../model/setting.js';
 import { type ClusterSize, type Placement, placementOf } from './placement.js';
 
 /**
  * The properties of a topology that matter to the simulator. They are plain data, so that they can be passed to worker
  * threads and in URLs. Durations are in milliseconds.
  */
-export interface Shape extends Policy {
+export interface Shape extends Policy, Omit<SimulatedEngineSettings, 'backlogBytes'> {
   readonly name: string;
   readonly profile: ProfileName;
   readonly servers: number;
   /** The number of Sentinels in their own pods, or 0 if they run in the servers' pods. */
   readonly separateSentinels: number;
-  readonly quorum: number;
-  readonly fsync: 'always' | 'everysec' | 'none';
-  readonly tiltPeriod: number;
-  readonly infoPeriod: number;
-  readonly askPeriod: number;
-  readonly pingPeriod: number;
   readonly places: Placement;
 }
 

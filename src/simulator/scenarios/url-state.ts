@@ -1,4 +1,4 @@
-import type { FaultSeverity, ProfileName } from '../model/setting.js';
+import { type FaultSeverity, PROFILE_NAMES, type ProfileName, SEVERITIES } from '../model/setting.js';
 import { parseAction, type TimedAction } from './actions.js';
 
 /** The state of the web simulator as stored in the URL fragment. It is enough to reproduce a run exactly. */
@@ -40,8 +40,6 @@ export const DEFAULT_URL_STATE: UrlState = {
   time: HEALTHY_AT_MS,
 };
 
-const PROFILES: readonly string[] = ['strict', 'durable', 'default', 'cache'];
-const SEVERITIES: readonly string[] = ['few', 'many', 'beyond', 'drawn'];
 const MAX_RATE = 2000;
 /** The longest simulated time in the web simulator, in milliseconds. Longer runs would take too long to replay. */
 export const MAX_SIMULATED_MS = 600_000;
@@ -87,9 +85,10 @@ export function parseUrlState(hash: string): { urlState: UrlState; problems: str
     problems.push(`'${name}' must be one of ${allowed.join(', ')}, got '${value}'`);
     return undefined;
   };
-  const test = oneOf('test', SEVERITIES) as UrlState['test'];
+  const test = oneOf('test', [...SEVERITIES, 'drawn']) as UrlState['test'];
   const urlState: UrlState = {
-    profile: (oneOf('profile', PROFILES) as ProfileName | undefined) ?? (test ? undefined : DEFAULT_URL_STATE.profile),
+    profile:
+      (oneOf('profile', PROFILE_NAMES) as ProfileName | undefined) ?? (test ? undefined : DEFAULT_URL_STATE.profile),
     seed: number('seed', 0, 999_999_999) ?? DEFAULT_URL_STATE.seed,
     rate: number('load', 1, MAX_RATE) ?? DEFAULT_URL_STATE.rate,
     confirmed: oneOf('confirmed', ['yes', 'no']) === 'yes',

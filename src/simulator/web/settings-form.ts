@@ -1,4 +1,4 @@
-import type { ProfileName } from '../model/setting.js';
+import { PROFILE_NAMES, type ProfileName } from '../model/setting.js';
 import { DEFAULT_URL_STATE, type UrlState } from '../scenarios/url-state.js';
 import { h, row, section } from './dom.js';
 
@@ -8,7 +8,7 @@ export class SettingsForm {
   private readonly profile = h(
     'select',
     { id: 'profile' },
-    ...['strict', 'durable', 'default', 'cache'].map((name) => h('option', { value: name }, name)),
+    ...PROFILE_NAMES.map((name) => h('option', { value: name }, name)),
   );
   private readonly seed = number('seed', 0, 999_999_999);
   private readonly rate = number('rate', 1, 2000);

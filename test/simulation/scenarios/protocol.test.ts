@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS, REPLICATION, REPORTS } from '../../../src/simulator/model/network.js';
-import { processInfo, type Sentinel } from '../../../src/simulator/model/sentinel.js';
+import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
 import { drawSetting, type ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
@@ -43,7 +43,7 @@ function forceFailoverThatSentinelSees(topology: SimulatedTopology): void {
   topology.starveAgent(0, 400);
   sentinel.failoverAsked();
   for (const end = topology.now + 5000; chosen.role !== 'master' && topology.now < end; ) topology.run(0.1);
-  for (const replica of sentinel.replicas) if (replica.promoted) processInfo(sentinel, replica, chosen);
+  for (const replica of sentinel.replicas) if (replica.promoted) sentinel.refresh(replica, chosen);
   expect(topology.logged('+promoted-slave redis-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
 }
 

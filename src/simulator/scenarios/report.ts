@@ -1,9 +1,15 @@
 import { alignColumns, type TableRow } from '../../contract/table.js';
-import { findFault } from './catalogue.js';
-import { time } from './figures.js';
-import type { ResultRow, SimulationJob } from './job.js';
+import { describeSetting } from '../model/setting.js';
+import { line } from '../random/timeline.js';
+import { actionOf } from './actions.js';
+import { findFault, type NamedFault } from './catalogue.js';
+import { explainRun } from './explain.js';
+import { type ResultRow, rerun, type SimulationJob } from './job.js';
+import { type FaultResult, injectionTime, type Measurement } from './measure.js';
 import { agrees, measuredOf } from './measured.js';
+import { FULL_RATE_LEAD_MS, settingOf } from './scenario-run.js';
 import { describeShape } from './shape.js';
+import { DEFAULT_URL_STATE, formatUrlState, type UrlState } from './url-state.js';
 
 const HEADERS = ['median', 'p99', 'worst (seed)', 'lost', 'confirmed', 'refused', 'healthy'];
 const LEGEND = [
@@ -85,4 +91,52 @@ export function rowsAsData({ seeds, load }: SimulationJob, rows: readonly Result
     })),
     topologies: [...new Set(rows.map(({ shape }) => shape))],
   };
+}
+
+/** How long before the fault a timeline or a replay in the browser starts. */
+const LEAD_TIME_MS = 500;
+
+/** Formats the timeline of one seed, followed by its figures and an explanation. */
+export function timelineText(measurement: Measurement, seed: number): string {
+  const { shape, fault, load } = measurement;
+  const { result, notes } = rerun(measurement, seed);
+  const from = (notes.find(({ note: [who] }) => who === 'FAULT')?.at ?? 0) - LEAD_TIME_MS;
+  return [
+    `${shape.name}, ${fault}, seed ${seed}: ${describeSetting(settingOf(shape, seed, load))}`,
+    ...notes.filter(({ at }) => at >= from).map(({ at, note }) => line(at, note)),
+    figuresText(result),
+    explainRun(shape, result, notes),
+  ].join('\n');
+}
+
+/** Returns the URL fragment that replays one fault and seed in the web simulator, starting just before the fault. */
+export function urlStateOfRun(of: Partial<UrlState>, fault: string, seed: number): string {
+  const at = injectionTime(seed);
+  const acts = [{ at, act: actionOf(findFault(fault) as NamedFault) }];
+  return formatUrlState({
+    ...DEFAULT_URL_STATE,
+    ...of,
+    seed,
+    acts,
+    awake: at - FULL_RATE_LEAD_MS,
+    time: at - LEAD_TIME_MS,
+  });
+}
+
+/** Formats milliseconds as seconds, or Infinity as `never`. */
+export function time(ms: number): string {
+  if (ms === Number.POSITIVE_INFINITY) return 'never';
+  return `${(ms / 1000).toFixed(ms < 99_950 ? 2 : 0)} s`;
+}
+
+/** Formats the result of one run as a single line. */
+function figuresText({ gap, acknowledged, lost, lostConfirmed, refused, healthy }: FaultResult): string {
+  return [
+    `longest gap without acknowledged writes ${time(gap)}`,
+    `${acknowledged} acknowledged, ${lost} of them lost, ${lostConfirmed} confirmed writes lost`,
+    `${refused} refused`,
+    healthy === Number.POSITIVE_INFINITY
+      ? 'did not recover during the run'
+      : `healthy ${time(healthy)} after the end of the fault`,
+  ].join('; ');
 }
