@@ -1,7 +1,6 @@
 import { basename, dirname, extname, isAbsolute, join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { correctPathOf } from '../constructs/schema/key-paths.js';
-import { entryAt } from '../constructs/schema/mappings.js';
+import { correctPathOf, entryAt } from '../constructs/schema/mappings.js';
 import { type Path, ReadContext } from '../constructs/schema/read-context.js';
 import { describeValue, isMapping } from '../constructs/schema/value-kind.js';
 import { topologyKeys } from '../constructs/topology/keys.js';

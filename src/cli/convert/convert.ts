@@ -5,7 +5,7 @@ import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
 import { clientLabels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { escapeControls, wrapped } from '../shared/terminal.js';
 import { type KeyPath, TopologyDraft } from './draft.js';
 import { shape } from './shape.js';
@@ -168,7 +168,7 @@ function secretCommands({ format, release }: SourceFile, name: string, { namespa
   const key = format.secretKey;
   return [
     `kubectl get secret ${format.secret?.(old) ?? old}${namespaceFlag} -o go-template='{{index .data "${key}" | base64decode}}' |`,
-    `  kubectl create secret generic ${new Names(name).secret}${namespaceFlag} --from-file=password=/dev/stdin`,
+    `  kubectl create secret generic ${objectNames(name).secret}${namespaceFlag} --from-file=password=/dev/stdin`,
   ];
 }
 
@@ -177,7 +177,7 @@ function addresses(
   name: string,
   { access }: TopologySettings,
 ): ServiceReplacement[] {
-  const names = new Names(name);
+  const names = objectNames(name);
   const now: Record<ServiceTarget, Omit<ServiceReplacement, 'old'>> = {
     master: access.master
       ? { now: `${names.master}:6379` }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { MoverPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
@@ -54,7 +54,7 @@ export async function planSwitch(
     return earlier ? switchTo(service, before, labels, annotations) : { service, switched: service, patch: [] };
 
   assertSwitchable(service, mover);
-  const names = new Names(mover.topology);
+  const names = objectNames(mover.topology);
   const isForSentinels = spec.ports?.some(({ port }) => port === SENTINEL_PORT);
   const model = await getService(kubectl, isForSentinels ? names.sentinels : names.master).catch((error: Error) => {
     throw new Error(`${error.message}. To switch the Service ${name}, add 'access: { master: true }' to the topology.`);

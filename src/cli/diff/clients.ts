@@ -2,7 +2,7 @@ import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { INSTANCE, topologyOf } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { containersOf, podSpecsIn } from '../shared/kubernetes.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
@@ -90,11 +90,11 @@ export const CLIENTS: readonly DiffRule[] = [
       area: 'clients',
       field: 'Service spec.type',
       read: (topology) => {
-        const found = topology.find('Service', new Names(topology.name)[service]);
+        const found = topology.find('Service', objectNames(topology.name)[service]);
         return found && String((found.spec as ServiceSpec).type ?? 'ClusterIP');
       },
       describe: ifBoth(
-        (to, from, { after }) => `The Service ${new Names(after.name)[service]} is a ${to} instead of a ${from}`,
+        (to, from, { after }) => `The Service ${objectNames(after.name)[service]} is a ${to} instead of a ${from}`,
       ),
     }),
   ),
@@ -132,7 +132,7 @@ function variableRule(
 
 /** Returns the peers that the NetworkPolicy admits, as text for comparison. The topology's own pods are left out. */
 function admittedPeers(topology: TopologyManifest): string | undefined {
-  const policy = topology.find('NetworkPolicy', new Names(topology.name).networkPolicy);
+  const policy = topology.find('NetworkPolicy', objectNames(topology.name).networkPolicy);
   const rules = (policy?.spec as NetworkPolicySpec | undefined)?.ingress;
   const others = rules?.map(
     ({ from }) => from?.filter(({ podSelector }) => !podSelector?.matchLabels?.[INSTANCE]) ?? 'all',

@@ -1,7 +1,7 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, topologyOf } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { type Names, objectNames } from '../../contract/names.js';
 import {
   agentVariableOf,
   configMapsIn,
@@ -23,7 +23,7 @@ export class TopologyManifest {
     readonly name: string,
     readonly objects: readonly KubeObject[],
   ) {
-    this.names = new Names(name);
+    this.names = objectNames(name);
   }
 
   find(kind: string, name: string): KubeObject | undefined {

@@ -1,6 +1,6 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
 import type { Workload } from '../shared/kubernetes.js';
@@ -241,7 +241,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     field: 'Job SECRET_KEY',
     read: (topology) => userKeysOf(topology).join(' '),
     describe(_, __, { before, after }) {
-      const { secret } = new Names(after.name);
+      const { secret } = objectNames(after.name);
       const existed = volumesOf(before).some((volume) => volume.secret?.secretName === secret);
       const added = userKeysOf(after).filter((key) => !userKeysOf(before).includes(key));
       if (!passwordJobOf(after) || !existed || added.length === 0) return;
@@ -300,7 +300,7 @@ function variableOf(container: Container | undefined, name: string): string | un
 }
 
 function passwordJobOf(topology: TopologyManifest): Container | undefined {
-  const { secret } = new Names(topology.name);
+  const { secret } = objectNames(topology.name);
   return jobsWith(topology, 'SECRET_NAME').find((job) => variableOf(job, 'SECRET_NAME') === secret);
 }
 
@@ -308,7 +308,7 @@ function passwordJobOf(topology: TopologyManifest): Container | undefined {
 function userKeysOf(topology: TopologyManifest): string[] {
   return volumesOf(topology)
     .flatMap(({ projected }) => projected?.sources ?? [])
-    .flatMap(({ secret }) => (secret?.name === new Names(topology.name).secret ? (secret?.items ?? []) : []))
+    .flatMap(({ secret }) => (secret?.name === objectNames(topology.name).secret ? (secret?.items ?? []) : []))
     .map(({ key }) => key);
 }
 

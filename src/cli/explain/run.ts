@@ -1,5 +1,4 @@
-import { correctPathOf, pathsOf } from '../../constructs/schema/key-paths.js';
-import { type AnyEntries, entriesOf } from '../../constructs/schema/mappings.js';
+import { type AnyEntries, correctPathOf, entriesOf, pathsOf } from '../../constructs/schema/mappings.js';
 import { nearest } from '../../constructs/schema/nearest.js';
 import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
 import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';

@@ -1,6 +1,6 @@
 import { HASHED_INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
 import { TOPOLOGY } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import type { pruneCommand } from '../commands/operations.js';
 import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
@@ -72,7 +72,7 @@ async function pruneInCluster({ name, kubectl: place }: Target, isDryRun: boolea
 
 /** Returns the Jobs and immutable ConfigMaps of the applied manifests, or throws if they are unknown. */
 function currentObjects(topology: string, workloads: readonly KubeObject[]) {
-  const servers = findObject(workloads, { kind: 'StatefulSet', name: new Names(topology).servers });
+  const servers = findObject(workloads, { kind: 'StatefulSet', name: objectNames(topology).servers });
   if (!servers) throw noSuchTopology(topology);
   const current = parseInventory(servers.metadata.annotations?.[HASHED_INVENTORY_ANNOTATION] ?? '');
   if (current.length > 0) return current;

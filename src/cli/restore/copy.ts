@@ -2,7 +2,7 @@ import { basename, extname } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
 import type { BackupOptions } from '../../constructs/topology/props/backup.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
-import { Names, topologyOfService } from '../../contract/names.js';
+import { type Names, objectNames, topologyOfService } from '../../contract/names.js';
 import { parseTopology, standaloneText } from '../../topology-file/load.js';
 import { fileOf, writeNew } from '../init/run.js';
 import { isName, pathOf } from '../shared/charts.js';
@@ -46,7 +46,7 @@ export async function writeCopy(options: CopyOptions, select: () => Promise<Rest
   const document = parseDocument(original);
   for (const key of ['migrateFrom', 'migrateTo', 'standbyOf']) document.delete(key);
   if (document.has('name')) document.set('name', name);
-  const [old, copy] = [new Names(oldName), new Names(name)];
+  const [old, copy] = [objectNames(oldName), objectNames(name)];
   shareSecrets(document, old, backup);
   const restore = {
     from: `${backup.to.replace(/\/+$/, '')}/${oldName}`,

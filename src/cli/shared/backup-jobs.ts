@@ -6,7 +6,7 @@ import type { BackupEvent } from '../../contract/backup.js';
 import { CATALOG_VERSION, type Catalog } from '../../contract/backups/catalog.js';
 import { RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLog } from '../../contract/log.js';
-import { Names } from '../../contract/names.js';
+import { type Names, objectNames } from '../../contract/names.js';
 import { describePodProblem, podProblem } from '../status/pod-problem.js';
 import type { Kubectl } from './kubectl.js';
 import { type KubeObject, newestFirst, type Pod, type Resource } from './kubernetes.js';
@@ -49,7 +49,7 @@ export class BackupJobs {
     readonly signal: AbortSignal,
     readonly report: (line: string) => void,
   ) {
-    this.names = new Names(topology);
+    this.names = objectNames(topology);
   }
 
   /** Takes a backup now. The CronJob owns the Job, so `status` and the alerts count it as a scheduled backup. */

@@ -1,6 +1,6 @@
 import { checkVersion, type LogEvent, parseLogLine } from '../../contract/log.js';
 import type { MigrationSide, MoverCommand, MoverEvent } from '../../contract/mover.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { BRIDGE_PROGRAM, MOVER_PROGRAM } from '../../contract/paths.js';
 import { type BridgeCommand, type BridgeEvent, type BridgeStatus, SITE_STATUS_VERSION } from '../../contract/site.js';
 import { contextOf } from './confirm.js';
@@ -21,7 +21,7 @@ class FeederPod {
     topology: string,
     private readonly component: keyof typeof PROGRAMS,
   ) {
-    this.name = new Names(topology)[component];
+    this.name = objectNames(topology)[component];
   }
 
   async deployment(): Promise<Workload | undefined> {

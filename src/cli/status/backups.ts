@@ -2,7 +2,7 @@ import { Schedule } from '../../constructs/kube/schedule.js';
 import type { ArchiveStatus, BackupEvent } from '../../contract/backup.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { parseLog } from '../../contract/log.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import {
   BACKUP_CONTAINER,
@@ -60,7 +60,7 @@ export async function observeBackups(
   kubectl: Kubectl,
   options: RunOptions,
 ): Promise<ObservedBackups | BackupsUnreadable | undefined> {
-  const names = new Names(topology);
+  const names = objectNames(topology);
   let objects: KubeObject[];
   try {
     objects = await kubectl.listTopology('cronjobs,jobs,deployments', topology, options);

@@ -8,7 +8,7 @@ import {
   referenceOf,
 } from '../../contract/inventory.js';
 import { COMPONENT, RUN_LABEL, TOPOLOGY } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { type Names, objectNames } from '../../contract/names.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
 import {
   findObject,
@@ -53,7 +53,7 @@ export async function observeObjects(
   planned: readonly KubeObject[] = [],
 ): Promise<ObservedObjects> {
   const sets = listed.filter(({ kind }) => kind === 'StatefulSet');
-  const inventory = inventoryOf(new Names(topology), sets);
+  const inventory = inventoryOf(objectNames(topology), sets);
   const unreadable: Record<string, string> = {};
   const getByKind = async (entries: readonly InventoryEntry[]) => {
     const getKind = (kind: string) =>
@@ -285,7 +285,7 @@ const KINDS =
  * The servers' StatefulSet lists the current objects. If `objects` has no such list, no object counts as a leftover.
  */
 export function leftoversIn(topology: string, objects: readonly KubeObject[]): KubeObject[] {
-  const names = new Names(topology);
+  const names = objectNames(topology);
   const { annotations = {} } = findObject(objects, { kind: 'StatefulSet', name: names.servers })?.metadata ?? {};
   const lists = [annotations[INVENTORY_ANNOTATION], annotations[HASHED_INVENTORY_ANNOTATION]];
   if (!lists.every(Boolean)) return [];

@@ -1,7 +1,7 @@
 import { parseAgentStatus } from '../../contract/agent-status.js';
 import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { type Names, objectNames } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { inParallel, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import { containersOf, findObject, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
@@ -56,7 +56,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   ]);
   if (objects.found.length === 0 && pods.length === 0) throw noSuchTopology(name);
   const [connections, kubernetes, transfer, bridge, revertedServices, backups, leftovers] = await Promise.all([
-    observeConnections(new Names(name), pods, objects, kubectl, options),
+    observeConnections(objectNames(name), pods, objects, kubectl, options),
     pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
     observeTransfer(allPods, kubectl, options),
     observeBridge(name, allPods, kubectl, options),

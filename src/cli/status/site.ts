@@ -1,5 +1,5 @@
 import { COMPONENT } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS } from '../../contract/site.js';
 import { isSiteRecord, type WriterRecord } from '../../contract/writer.js';
 import { BridgePod } from '../shared/feeder-pod.js';
@@ -42,7 +42,7 @@ export function* siteFindings(
   bridge: ObservedBridge | undefined,
   record?: WriterRecord,
 ): Generator<Finding> {
-  const fix = `kubectl logs deployment/${new Names(topology).bridge}`;
+  const fix = `kubectl logs deployment/${objectNames(topology).bridge}`;
   if (!bridge) {
     if (!isSiteRecord(record) || record.role === 'active') return;
     const restore = `add 'standbyOf' again, or see docs/disaster-recovery.md#promote-a-site-by-hand`;

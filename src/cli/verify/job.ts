@@ -4,7 +4,7 @@ import type { Job, JobSpec } from 'kubernetes-types/batch/v1.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { COMPONENT, type Labels, RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { checkLine, type VerificationEvent, type VerificationReport } from '../../contract/verification.js';
 import { DEFAULT_READY_TIMEOUT_SECONDS } from '../../contract/verification-limits.js';
 import type { Kubectl } from '../shared/kubectl.js';
@@ -31,7 +31,7 @@ export function verificationOf(props: NamedProps): Verification {
   const isVerification = ({ metadata }: KubeObject) => metadata.labels?.[COMPONENT] === 'verification';
   const job = objects.find((object) => object.kind === 'Job' && isVerification(object));
   if (!job) throw new Error(`the topology '${props.name}' has no verification`);
-  const { verification: policy } = new Names(props.name);
+  const { verification: policy } = objectNames(props.name);
   const needs = objects.filter(
     (object) =>
       (object.kind === 'ConfigMap' && isVerification(object)) ||
@@ -73,7 +73,7 @@ const CONTROLLER_LABELS = [
 export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4).toString('hex')): KubeObject {
   const { apiVersion, kind, metadata } = job;
   const { selector: _, manualSelector: __, ...spec } = job.spec as JobSpec;
-  const name = `${new Names(topology).verification}-${id}`;
+  const name = `${objectNames(topology).verification}-${id}`;
   const runLabel = { [RUN_LABEL]: name };
   const kept = withoutController(spec.template.metadata?.labels);
   return {

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { selector } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { PROXY_STATUS_PORT } from '../../contract/ports.js';
 import { hosts } from '../agent/environment.js';
@@ -105,7 +105,7 @@ export class Proxies extends Construct {
   constructor(scope: Construct, id: string, props: ProxiesProps) {
     super(scope, id);
     const { topology, replicas } = props;
-    const names = new Names(topology);
+    const names = objectNames(topology);
     const matchLabels = selector(topology, 'proxy');
     const data = { 'haproxy.cfg': configOf(props), ...scriptsFor(props, { 'drain.sh': drain, 'follow.lua': follow }) };
     const config = names.proxyConfig(contentHash(data));

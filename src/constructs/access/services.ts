@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { externalPorts } from '../../contract/external-ports.js';
 import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import {
   AGENT_PORT,
   EXTERNAL_FRONT_PORT,
@@ -150,7 +150,7 @@ export class ExternalServices extends Construct {
     const { servers, sentinels, topology } = props;
     for (const pod of new Set([...servers, ...sentinels])) {
       const component: Component = servers.includes(pod) ? 'server' : 'sentinel';
-      const meta = metadata(props, new Names(topology).external(pod), component, { annotations });
+      const meta = metadata(props, objectNames(topology).external(pod), component, { annotations });
       addService(this, pod, meta, {
         type,
         ...loadBalancer,

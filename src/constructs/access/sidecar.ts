@@ -1,6 +1,6 @@
 import { type Duration, Size } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
 import { NAMESPACE_VARIABLE, resourcesSpec, variables } from '../kube/container.js';
@@ -84,7 +84,7 @@ export class Sidecar {
     readonly facts: ClientFacts,
   ) {
     const { name, servers, clusterDomain, downAfter } = settings;
-    const names = new Names(name);
+    const names = objectNames(name);
     this.configMapName = names.sidecar;
     const config = sidecarConfig({
       servers: Array.from({ length: servers + SPARE_SERVERS }, (_, ordinal) => names.server(ordinal)),
@@ -147,27 +147,16 @@ export class Sidecar {
       secret: { secretName, items: Object.entries(items).map(([key, path]) => ({ key, path })) },
     });
     const { ca, certificate, key } = TLS_FILES;
-    return [
-      this.mount('', PROXY_DIR, config),
-      ...(tls
-        ? [
-            this.mount(
-              '-ca',
-              siblingDir(SIDECAR_TLS_DIRS.ca),
-              secretSource(nameOf(options.caSecret) ?? tls.ca.name, { [tls.ca.key]: ca }),
-            ),
-          ]
-        : []),
-      ...(tls && options.certificate
-        ? [
-            this.mount(
-              '-certificate',
-              siblingDir(SIDECAR_TLS_DIRS.certificate),
-              secretSource(nameOf(options.certificate), { 'tls.crt': certificate, 'tls.key': key }),
-            ),
-          ]
-        : []),
-    ];
+    const mounts = [this.mount('', PROXY_DIR, config)];
+    if (tls) {
+      const source = secretSource(nameOf(options.caSecret) ?? tls.ca.name, { [tls.ca.key]: ca });
+      mounts.push(this.mount('-ca', siblingDir(SIDECAR_TLS_DIRS.ca), source));
+    }
+    if (tls && options.certificate) {
+      const source = secretSource(nameOf(options.certificate), { 'tls.crt': certificate, 'tls.key': key });
+      mounts.push(this.mount('-certificate', siblingDir(SIDECAR_TLS_DIRS.certificate), source));
+    }
+    return mounts;
   }
 
   private get name(): string {

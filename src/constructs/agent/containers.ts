@@ -1,30 +1,17 @@
-import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../../contract/paths.js';
-import { AGENT_PORT, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
+import { CONFIG_DIR, DATA_DIR, EXPORTER_PASSWORDS, RUN_DIR } from '../../contract/paths.js';
+import { AGENT_PORT, EXPORTER_PORT, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
 import { type ContainerResources, container, livenessProbe, memberMounts, variables } from '../kube/container.js';
-import type { PartProps } from '../kube/objects.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
-import type { PodSetProps } from '../kube/pod-set.js';
-import type { ExporterContainerOptions } from '../metrics/exporter-container.js';
 import type { Listener } from '../network/topology-network-policy.js';
-import {
-  type AgentFacts,
-  type AuthFacts,
-  agentEnvironment,
-  exporterEnvironment,
-  type PodProcesses,
-} from './environment.js';
+import { type AgentFacts, type AuthFacts, agentEnvironment, type PodProcesses } from './environment.js';
 
-/** The props that the StatefulSets of servers and of separate Sentinels share. */
-export interface MemberSetProps
-  extends PartProps,
-    Pick<PodSetProps, 'config' | 'secrets' | 'serviceAccount' | 'spread' | 'storage' | 'replicas'> {
+/** The settings of the containers in a server's or a Sentinel's pod. */
+export interface MemberPodProps {
   readonly images: Readonly<Record<'engine' | 'node', string>>;
   readonly resources: Readonly<Record<'redis' | 'sentinel' | 'agent' | 'gateway', ContainerResources>>;
   readonly facts: AgentFacts;
   /** The address for clients outside the cluster. @default - no external clients */
   readonly external?: { readonly host: string; readonly firstPort: number };
-  /** The settings of the metrics exporter's container. @default - no exporter */
-  readonly exporter?: ExporterContainerOptions;
 }
 
 /**
@@ -39,7 +26,7 @@ export interface MemberSetProps
  */
 export function engineContainer(
   part: 'redis' | 'sentinel',
-  { images, resources, facts }: MemberSetProps,
+  { images, resources, facts }: MemberPodProps,
 ): ContainerSpec {
   const { engine, grace, tls } = facts;
   return container({
@@ -110,14 +97,17 @@ const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-siz
  * in the pod, but those that are already running are not affected.
  */
 export function agentContainer(
-  { facts, images, resources }: MemberSetProps,
+  { facts, images, resources }: MemberPodProps,
   { parts, writesExporterPasswords }: AgentRole,
 ): ContainerSpec {
   return container({
     name: 'agent',
     image: images.node,
     command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
-    env: [...agentEnvironment(facts, parts), ...(writesExporterPasswords ? exporterEnvironment() : [])],
+    env: [
+      ...agentEnvironment(facts, parts),
+      ...(writesExporterPasswords ? variables({ EXPORTER_PASSWORDS, EXPORTER_PORT }) : []),
+    ],
     resources: resources.agent,
     volumeMounts: memberMounts([
       'config',
@@ -153,12 +143,7 @@ const STARTED: Probe = {
   failureThreshold: 600,
 };
 
-function authVolumes({
-  servers,
-  sentinels,
-  users,
-  hasBackupUser,
-}: AuthFacts): ('auth' | 'sentinelAuth' | 'users' | 'kept')[] {
+function authVolumes({ servers, sentinels, users, hasBackupUser }: AuthFacts) {
   return [
     ...(servers ? (['auth'] as const) : []),
     ...(sentinels === 'own' ? (['sentinelAuth'] as const) : []),

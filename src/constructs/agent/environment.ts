@@ -2,7 +2,6 @@ import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
 import {
   CONFIG_DIR,
   DATA_DIR,
-  EXPORTER_PASSWORDS,
   KEPT_DIR,
   PASSWORD_FILE,
   RUN_DIR,
@@ -11,15 +10,7 @@ import {
   USERS_DIR,
 } from '../../contract/paths.js';
 import { type Policy, policyVariables } from '../../contract/policy.js';
-import {
-  AGENT_PORT,
-  EXPORTER_PORT,
-  GATEWAY_PORT,
-  INNER_PORTS,
-  PEER_PORT,
-  REDIS_PORT,
-  ROLE_PORT,
-} from '../../contract/ports.js';
+import { AGENT_PORT, GATEWAY_PORT, INNER_PORTS, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
 import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { TlsClients, TlsTransition } from '../tls/tls.js';
@@ -75,11 +66,6 @@ export interface AuthFacts {
   readonly drillUser?: string;
   /** Whether the ACL user `backup` exists. It does not require `auth.users`. @default false */
   readonly hasBackupUser?: boolean;
-}
-
-/** Whether the topology's components log in as their own ACL users instead of the default user. */
-export function usesOwnUsers({ users }: AuthFacts): boolean {
-  return users !== undefined && users !== 'used';
 }
 
 /**
@@ -173,10 +159,6 @@ function passwordFiles({ servers, sentinels, users, drillUser, hasBackupUser }: 
   const common = { PASSWORD_FILE: file, ...(hasBackupUser && { USERS_DIR, KEPT_DIR }) };
   if (sentinels === 'same') return common;
   return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
-}
-
-export function exporterEnvironment(): EnvVar[] {
-  return variables({ EXPORTER_PASSWORDS, EXPORTER_PORT });
 }
 
 /**

@@ -3,7 +3,7 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX, withoutPruning } from '../../contract/gitops.js';
 import { labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
@@ -102,7 +102,7 @@ export function secretsOf(topology: string, { source, sentinels }: Auth): Secret
  * it.
  */
 function secretOf(topology: string, source: AuthSource): SecretKey | undefined {
-  const defaultName = new Names(topology).secret;
+  const defaultName = objectNames(topology).secret;
   if (source.kind === 'none') return undefined;
   if (source.kind === 'secret') return { name: source.name ?? defaultName, key: source.key, optional: true };
   return { name: defaultName, key: 'password', optional: false };

@@ -2,7 +2,7 @@ import { Size } from 'cdk8s';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
 import type { Labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
@@ -68,9 +68,7 @@ export interface ResolvedRestore extends BackupLocation {
 }
 
 /** The settings that all pods of the backup program share. */
-export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
-  /** Whether the topology's own components log in as ACL users. A restore then logs in as the user `mover`. */
-  readonly hasUsers: boolean;
+export interface BackupPodProps extends PartProps, TopologySide {
   /**
    * Whether the topology is part of an active-standby pair (`standbyOf`). If so, the backup pods also get the addresses
    * of the servers, because a standby has no running Sentinels to ask.
@@ -138,7 +136,7 @@ export function backupPod(props: BackupPodProps, location: BackupLocation, volum
     ...props,
     user: NODE_USER,
     grace: 10,
-    serviceAccount: location.serviceAccount?.name ?? new Names(props.topology).backup,
+    serviceAccount: location.serviceAccount?.name ?? objectNames(props.topology).backup,
     podLabels: { ...location.serviceAccount?.podLabels, ...props.clientLabels },
     sidecars: [rcloneSidecar(props.images.rclone, location, props)],
     volumes: [configMapsVolume('program', props.program), ...volumes, ...rcloneVolumes(location, props)],
@@ -211,5 +209,5 @@ export function sharesRemote(one: BackupLocation, other: BackupLocation, props: 
 }
 
 function secretOf({ config, claim }: BackupLocation, { topology }: PartProps): string | undefined {
-  return config ?? (claim === undefined ? new Names(topology).backup : undefined);
+  return config ?? (claim === undefined ? objectNames(topology).backup : undefined);
 }

@@ -4,7 +4,7 @@ import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { selector } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM, CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, ARCHIVE_PORT, FEED_PORT, REDIS_PORT } from '../../contract/ports.js';
 import {
@@ -64,7 +64,7 @@ export class Backups extends Construct {
   constructor(scope: Construct, id: string, props: BackupsProps) {
     super(scope, id);
     const { backup, restore } = props;
-    const names = new Names(props.topology);
+    const names = objectNames(props.topology);
     const files = { file: basename(BACKUP_PROGRAM), text: program, scripts: RCLONE_SCRIPTS };
     const pods = {
       ...props,
@@ -78,12 +78,12 @@ export class Backups extends Construct {
       });
       this.addCronJob('RestoreTest', props, names.restoreTest, backup.restoreTest, {
         activeDeadlineSeconds: RESTORE_TEST_TIMEOUT_SECONDS,
-        template: restoreTestTemplate(pods, backup),
+        template: restoreTestTemplate(pods, backup, props.server),
       });
       this.addCronJob('Recovery', props, names.recovery, undefined, {
         template: restoreTemplate(pods, { ...backup, selector: {}, allowFunctions: false }),
       });
-      if (backup.continuous) new Archive(this, 'Archive', { ...pods, backup });
+      if (backup.continuous) addArchiver(new Construct(this, 'Archive'), pods, backup);
     }
     if (restore) {
       const spec = {
@@ -99,7 +99,7 @@ export class Backups extends Construct {
     const location = [props.backup, props.restore].find((one) => one && one.serviceAccount?.name === undefined);
     if (!location) return;
     const annotations = location.serviceAccount?.annotations;
-    const account = metadata(props, new Names(props.topology).backup, 'backup', { annotations });
+    const account = metadata(props, objectNames(props.topology).backup, 'backup', { annotations });
     addServiceAccount(this, 'ServiceAccount', account);
   }
 
@@ -157,17 +157,16 @@ function backupTemplate(props: BackupPodProps, backup: ResolvedBackup): PodTempl
  * @param own the location of the topology's own backups, which the pod checks for newer data
  */
 function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {
-  const side = { ...props, user: props.hasUsers ? ('mover' as const) : undefined };
   const settings = variables({
     AGENT_PORT,
     FEED_PORT,
     ...(restore.allowFunctions && { ALLOW_FUNCTIONS: 'yes' }),
     [SELECTOR_VARIABLE]: JSON.stringify(restore.selector),
     ...(own && sharesRemote(own, restore, props) && { OWN_FOLDER: own.folder }),
-    ...prefixed('TOPOLOGY_', topologyVariables(side)),
+    ...prefixed('TOPOLOGY_', topologyVariables(props)),
   });
   const env = [POD_IP_VARIABLE, ...settings];
-  const volumes = topologyVolumes(side);
+  const volumes = topologyVolumes(props);
   return podTemplate({
     ...backupPod(props, restore, volumes),
     component: 'backup',
@@ -195,16 +194,12 @@ export interface TestServer {
   readonly memory: Size;
 }
 
-export interface RestoreTestProps extends BackupPodProps {
-  readonly server: TestServer;
-}
-
 /**
  * Returns the template of a pod that restores a backup into a disposable server. The pod has no password. It contacts
  * the topology only to ask the agents for the ID of the current installation, which selects the backups to test.
  */
-function restoreTestTemplate(props: RestoreTestProps, location: BackupLocation): PodTemplate {
-  const { server, servers = [] } = props;
+function restoreTestTemplate(props: BackupPodProps, location: BackupLocation, server: TestServer): PodTemplate {
+  const { servers = [] } = props;
   const env = variables({ AGENTS: servers.map((host) => `${host}:${AGENT_PORT}`).join(','), SERVER_PORT: REDIS_PORT });
   const pod = backupPod({ ...props, clientLabels: {} }, location, [
     { name: 'config', configMap: { name: server.config } },
@@ -237,10 +232,6 @@ function serverContainer({ image, engine, dataMemory, memory }: TestServer): Con
   });
 }
 
-export interface ArchiveProps extends BackupPodProps {
-  readonly backup: ResolvedBackup;
-}
-
 /**
  * The environment of the archiver's rclone sidecar. Each segment (a file of archived writes) is uploaded in one
  * request. rclone has short timeouts and few retries, because the archiver itself retries and reports errors.
@@ -267,42 +258,39 @@ const ARCHIVE_RCLONE_RESOURCES: ContainerResources = {
 };
 
 /**
- * The archiver: a Deployment that uploads all writes every few seconds, for point-in-time recovery. It keeps no state
- * of its own.
+ * Adds the archiver: a Deployment that uploads all writes every few seconds, for point-in-time recovery. It keeps no
+ * state of its own.
  */
-class Archive extends Construct {
-  constructor(scope: Construct, id: string, props: ArchiveProps) {
-    super(scope, id);
-    const { topology, backup } = props;
-    const access = readOnlyAccess(props);
-    const pod = backupPod(props, backup, access.volumes);
-    const archiver = backupContainer(props, backup, 'archive', access);
-    const probe = livenessProbe('archive');
-    addWorkload(this, 'Resource', KubeDeployment, metadata(props, new Names(topology).archive, 'archive'), {
-      replicas: 1,
-      // Two archivers would upload every write twice.
-      strategy: { type: 'Recreate' },
-      selector: { matchLabels: selector(topology, 'archive') },
-      template: podTemplate({
-        ...pod,
-        component: 'archive',
-        sidecars: pod.sidecars.map((rclone) => ({
-          ...rclone,
-          resources: resourcesSpec(ARCHIVE_RCLONE_RESOURCES),
-          env: variables(ARCHIVE_RCLONE_SETTINGS),
-        })),
-        containers: [
-          {
-            ...archiver,
-            resources: resourcesSpec(ARCHIVE_RESOURCES),
-            env: [...(archiver.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
-            ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
-            livenessProbe: probe,
-            // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
-            readinessProbe: { ...probe, failureThreshold: 1 },
-          },
-        ],
-      }),
-    });
-  }
+function addArchiver(scope: Construct, props: BackupPodProps, backup: ResolvedBackup): void {
+  const { topology } = props;
+  const access = readOnlyAccess(props);
+  const pod = backupPod(props, backup, access.volumes);
+  const archiver = backupContainer(props, backup, 'archive', access);
+  const probe = livenessProbe('archive');
+  addWorkload(scope, 'Resource', KubeDeployment, metadata(props, objectNames(topology).archive, 'archive'), {
+    replicas: 1,
+    // Two archivers would upload every write twice.
+    strategy: { type: 'Recreate' },
+    selector: { matchLabels: selector(topology, 'archive') },
+    template: podTemplate({
+      ...pod,
+      component: 'archive',
+      sidecars: pod.sidecars.map((rclone) => ({
+        ...rclone,
+        resources: resourcesSpec(ARCHIVE_RCLONE_RESOURCES),
+        env: variables(ARCHIVE_RCLONE_SETTINGS),
+      })),
+      containers: [
+        {
+          ...archiver,
+          resources: resourcesSpec(ARCHIVE_RESOURCES),
+          env: [...(archiver.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
+          ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
+          livenessProbe: probe,
+          // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
+          readinessProbe: { ...probe, failureThreshold: 1 },
+        },
+      ],
+    }),
+  });
 }

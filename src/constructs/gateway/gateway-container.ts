@@ -7,7 +7,7 @@ import {
   RELAY_READ_PORT,
   SENTINEL_PORT,
 } from '../../contract/ports.js';
-import type { MemberSetProps } from '../agent/containers.js';
+import type { MemberPodProps } from '../agent/containers.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
 import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 import { container, memberMounts, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
@@ -21,7 +21,7 @@ export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
  * delays the server's replies in the `durable` profile until replicas have the data. The fronts rewrite the addresses
  * in Sentinel's replies.
  */
-export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): ContainerSpec[] {
+export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): ContainerSpec[] {
   const { external, facts, images, resources } = props;
   const { holdsReplies } = facts;
   const [hasServer, hasSentinel] = [parts !== 'sentinel', parts !== 'server'];
@@ -69,16 +69,11 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
   ];
 }
 
-function frontVariables({ external, facts, resources }: MemberSetProps) {
-  const { sentinelPort, holdsReplies } = facts;
-  const limits = frontConnectionLimits({
-    gatewayMemory: bytes(resources.gateway.limits.memory),
-    sentinelMemory: bytes(resources.sentinel.limits.memory),
-    holdsReplies,
-    hasTls: facts.tls !== undefined,
-  });
+function frontVariables(props: MemberPodProps) {
+  const { external, facts } = props;
+  const limits = frontConnectionLimits(props);
   return {
-    SENTINEL_PORT: sentinelPort,
+    SENTINEL_PORT: facts.sentinelPort,
     SERVERS: hosts(facts.servers, facts.clusterDomain),
     SENTINELS: hosts(facts.sentinels, facts.clusterDomain),
     FRONT_CONNECTIONS: limits.internal,
@@ -113,24 +108,16 @@ function relayBufferBytes(gatewayMemory: number): number {
   return Math.floor(gatewayMemory / 16);
 }
 
-interface FrontResources {
-  /** The memory limit of the `gateway` container, in bytes. */
-  readonly gatewayMemory: number;
-  /** The memory limit of the `sentinel` container, in bytes. */
-  readonly sentinelMemory: number;
-  readonly holdsReplies: boolean;
-  readonly hasTls: boolean;
-}
-
 /**
  * Returns the connection limits of the gateway's Sentinel proxies (fronts), for in-cluster and for external clients.
  * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out the other Sentinels or
  * in-cluster clients.
  */
-function frontConnectionLimits({ gatewayMemory, sentinelMemory, holdsReplies, hasTls }: FrontResources) {
+function frontConnectionLimits({ resources, facts: { holdsReplies, tls } }: MemberPodProps) {
+  const gatewayMemory = bytes(resources.gateway.limits.memory);
   const spareBytes = gatewayMemory - BASE_BYTES - (holdsReplies ? Math.max(RELAY_BYTES, gatewayMemory / 4) : 0);
-  const affordable = spareBytes / CONNECTION_BYTES[hasTls ? 'tls' : 'plain'];
-  const maxClients = sentinelMaxClients(sentinelMemory);
+  const affordable = spareBytes / CONNECTION_BYTES[tls ? 'tls' : 'plain'];
+  const maxClients = sentinelMaxClients(bytes(resources.sentinel.limits.memory));
   return {
     internal: Math.floor(Math.min((affordable * 2) / 3, maxClients)),
     external: Math.floor(Math.min(holdsReplies ? affordable / 3 : affordable, maxClients / 2)),

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { sha256 } from '../../contract/release.js';
 
 /** The minimum length of a string whose digest is cached. The cache avoids hashing a bundled program repeatedly. */
 const LONG_TEXT = 4096;
@@ -17,8 +17,4 @@ function shortened(_key: string, value: unknown): unknown {
     digests.set(value, digest);
   }
   return digest;
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

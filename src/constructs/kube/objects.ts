@@ -84,23 +84,6 @@ export interface RuleGroup {
 }
 
 /**
- * An endpoint of a PodMonitor or ServiceMonitor.
- * @see https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.PodMetricsEndpoint
- */
-export interface MonitorEndpoint {
-  /** The name of the container's or Service's port. */
-  readonly port: string;
-  readonly path: string;
-  readonly params?: Readonly<Record<string, readonly string[]>>;
-  readonly interval?: string;
-  readonly relabelings: readonly {
-    readonly action: 'replace';
-    readonly targetLabel: string;
-    readonly replacement: string;
-  }[];
-}
-
-/**
  * The retention policy of the servers' PVCs.
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
  */

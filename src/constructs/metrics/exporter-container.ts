@@ -20,17 +20,12 @@ export function exporterTarget(port: number, tls: boolean): string {
   return `${tls ? 'rediss' : 'redis'}://127.0.0.1:${port}`;
 }
 
-/** The exporter settings that all pods of a topology share. */
-export interface ExporterContainerOptions {
+/** The settings of a pod's exporter. */
+export interface ExporterProps {
   readonly image: string;
   readonly resources: ContainerResources;
-  /** Whether the Sentinels' metrics are exported too. */
-  readonly sentinels: boolean;
   /** The TLS settings of the servers and Sentinels. @default - the exporter connects without TLS */
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required' };
-}
-
-export interface ExporterProps extends Omit<ExporterContainerOptions, 'sentinels'> {
   /** The process whose metrics are served at `/metrics`. */
   readonly target: 'redis' | 'sentinel';
   /** Whether the exporter also serves the metrics of the Sentinel in its pod, at the URL path `/scrape`. */

@@ -1,4 +1,4 @@
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import type { RecordingRule } from '../kube/objects.js';
 
 /** The settings of a topology that its alerts and dashboard depend on. */
@@ -173,7 +173,7 @@ export function onlyWith(expr: string, name: ThresholdName): string {
 /** Returns the recording rules that publish a topology's settings as `THRESHOLD_METRIC`. */
 export function thresholdRules(monitored: MonitoredTopology): RecordingRule[] {
   const { topology, namespace = '' } = monitored;
-  const names = new Names(topology);
+  const names = objectNames(topology);
   // The series of kube-state-metrics have no `topology` label, so these two settings are matched by the CronJob's name.
   const cronJobs: Record<string, string> = {
     backup_age_seconds: names.backup,

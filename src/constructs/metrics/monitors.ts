@@ -1,15 +1,8 @@
 import type { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, type Labels, selector, TOPOLOGY } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
-import {
-  addPrometheusObject,
-  addService,
-  type MonitorEndpoint,
-  metadata,
-  type PartProps,
-  type ServicePort,
-} from '../kube/objects.js';
+import { objectNames } from '../../contract/names.js';
+import { addPrometheusObject, addService, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
 
 /** The kind of Prometheus Operator object that configures scraping. */
 export type MonitorKind = 'PodMonitor' | 'ServiceMonitor';
@@ -51,7 +44,7 @@ export class Monitors extends Construct {
 
   private add({ component, endpoints }: ScrapeTarget, props: MonitorsProps): void {
     const { topology, monitor } = props;
-    const name = new Names(topology).metrics(component);
+    const name = objectNames(topology).metrics(component);
     const matchLabels = selector(topology, component);
     const own = metadata(props, name, component, monitor);
     const monitorEndpoints = endpoints.map((endpoint) => monitored(endpoint, props));
@@ -87,13 +80,15 @@ function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {
   return [...ports].map(([name, port]) => ({ name, port, targetPort: name }));
 }
 
-function monitored(endpoint: ScrapeEndpoint, { topology, monitor }: MonitorsProps): MonitorEndpoint {
+function monitored(endpoint: ScrapeEndpoint, { topology, monitor }: MonitorsProps) {
   const { port, path, params, of } = endpoint;
   const interval = monitor.interval && `${monitor.interval.toSeconds()}s`;
   const labels = { topology, endpoint: of };
-  const relabelings = Object.entries(labels).map(
-    ([targetLabel, replacement]) => ({ action: 'replace', targetLabel, replacement }) as const,
-  );
+  const relabelings = Object.entries(labels).map(([targetLabel, replacement]) => ({
+    action: 'replace',
+    targetLabel,
+    replacement,
+  }));
   return { port, path, params, interval, relabelings };
 }
 

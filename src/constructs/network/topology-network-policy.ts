@@ -45,21 +45,15 @@ export interface Listener {
 
 /**
  * A destination that a pod may connect to, or a custom egress rule.
- * - `members`: the server and Sentinel pods, on the ports that they open to each other.
- * - `as-feeder`, `as-client`, `as-proxy`: the same pods, on the ports that they open to feeders, clients or proxies.
- * - `as-verification`: the same pods, on the ports that they open to the verification Job.
+ * - `{ membersAs }`: the server and Sentinel pods, on the ports that they open to the given audience.
  * - `feeders`: the replication port of the mover, bridge and restore pods.
  * - `dns`: the DNS servers.
  * - `api`: the Kubernetes API server.
  * - `anything`: all destinations, for pods that connect to an external Redis or a bucket at an unknown address.
  */
 export type EgressTarget =
-  | 'members'
+  | { readonly membersAs: Audience }
   | 'feeders'
-  | 'as-feeder'
-  | 'as-client'
-  | 'as-proxy'
-  | 'as-verification'
   | 'dns'
   | 'api'
   | 'anything'
@@ -165,17 +159,8 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
 }
 
 function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): NetworkEgressRule {
+  if (typeof reach === 'object') return 'membersAs' in reach ? toMembers(props, reach.membersAs) : reach;
   switch (reach) {
-    case 'members':
-      return toMembers(props, 'members');
-    case 'as-client':
-      return toMembers(props, 'clients');
-    case 'as-proxy':
-      return toMembers(props, 'proxies');
-    case 'as-feeder':
-      return toMembers(props, 'feeders');
-    case 'as-verification':
-      return toMembers(props, 'verification');
     case 'feeders':
       return {
         to: [{ podSelector: podsOf(props.topology, ['mover', 'bridge', 'backup']) }],
@@ -188,8 +173,6 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
       return { ports: API };
     case 'anything':
       return {};
-    default:
-      return reach;
   }
 }
 

@@ -1,4 +1,4 @@
-import { nearest } from './nearest.js';
+import { nearest, sameKey } from './nearest.js';
 import type { ReadContext } from './read-context.js';
 import { anyOf, describeValue, isMapping, type JsonSchema, type ValueKind } from './value-kind.js';
 
@@ -106,9 +106,10 @@ function keysOfEmptyMappings(
 /** Records the error for an unknown key, with the best available hint. */
 export function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
   const missingSpaceHint = withSpace(key);
-  const exact = missingSpaceHint ?? at.foreign;
+  const exact = missingSpaceHint ?? at.hint('foreign');
   const suggestion = exact === undefined ? nearest(key, known) : undefined;
-  const foreign = exact ?? (suggestion === undefined ? (at.elsewhere ?? at.foreignAnywhere) : undefined);
+  const foreign =
+    exact ?? (suggestion === undefined ? (at.hint('elsewhere') ?? at.hint('foreignAnywhere')) : undefined);
   if (foreign !== undefined) at.unknown(`is unknown here. ${foreign}`);
   else if (suggestion) at.unknown(`is unknown here; did you mean '${suggestion}'?`);
   else at.unknown(`is unknown here. The valid keys are ${known.join(', ')}.`);
@@ -196,7 +197,7 @@ export function alternatives<W extends object, B extends object, T>(
     const keys = isMapping(input) ? Object.keys(input) : [];
     const chosen = keys.filter((key) => Object.hasOwn(each, key));
     const name = chosen[0];
-    const foreign = name === undefined ? keys.filter((key) => at.at(key).foreign !== undefined) : [];
+    const foreign = name === undefined ? keys.filter((key) => at.at(key).hint('foreign') !== undefined) : [];
     if (foreign.length > 0) {
       for (const key of foreign) reportUnknown(at.at(key), key, names);
       return undefined;
@@ -224,4 +225,28 @@ export function alternatives<W extends object, B extends object, T>(
     choose,
     read: (input, at) => choose(input, at, []),
   };
+}
+
+/** Returns the path of every key, including nested keys. */
+export function pathsOf(entries: AnyEntries, above: readonly string[] = []): string[][] {
+  return Object.entries(entries).flatMap(([name, kind]) => {
+    const path = [...above, name];
+    return [path, ...pathsOf(entriesOf(kind), path)];
+  });
+}
+
+/**
+ * Returns the correct path for a key that the user put in the wrong place, or undefined if no valid key has that name.
+ * If several paths qualify, the one that shares the longest prefix with `path` wins. Ties go to the shorter path.
+ */
+export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
+  const key = path.at(-1) ?? '';
+  const shared = (other: readonly string[]) => {
+    const end = other.findIndex((step, i) => step !== path[i]);
+    return end < 0 ? other.length : end;
+  };
+  const [best] = pathsOf(entries)
+    .filter((other) => sameKey(other.at(-1) ?? '', key))
+    .sort((a, b) => shared(b) - shared(a) || a.length - b.length);
+  return best;
 }

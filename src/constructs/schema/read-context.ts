@@ -41,23 +41,9 @@ export class ReadContext {
     return this.parent ? [...this.parent.path, this.key] : [];
   }
 
-  /** The value at this position as it was written in the file. */
-  get typed(): string | undefined {
-    return this.hints.typed?.(this.path);
-  }
-
-  /** A hint for the error message, if this key is a setting of another Redis Helm chart or operator. */
-  get foreign(): string | undefined {
-    return this.hints.foreign?.(this.path);
-  }
-
-  /** Advice for the error message, if the key at this position is valid elsewhere in a topology file. */
-  get elsewhere(): string | undefined {
-    return this.hints.elsewhere?.(this.path);
-  }
-
-  get foreignAnywhere(): string | undefined {
-    return this.hints.foreignAnywhere?.(this.path);
+  /** Returns the hint that `source` has for the current path, if any. */
+  hint(source: keyof HintSources): string | undefined {
+    return this.hints[source]?.(this.path);
   }
 
   at(key: string | number): ReadContext {

@@ -97,7 +97,7 @@ export function text(example: string): ValueKind<string> {
     read(input, at) {
       if (typeof input === 'string') return input;
       if (typeof input === 'number' || typeof input === 'boolean') {
-        return at.error(`must be a string. Put it in quotes: '${at.typed ?? input}'.`);
+        return at.error(`must be a string. Put it in quotes: '${at.hint('typed') ?? input}'.`);
       }
       return at.error(`must be a string such as ${example}, got ${describeValue(input)}`);
     },

@@ -114,3 +114,8 @@ function lineOf({ path, message }: Violation): string {
   const isNamed = path.length < 2 || message.includes(`'${path[0]}.`) || message.startsWith(`'${path[0]}'`);
   return `\n  - ${isNamed ? '' : `${dotted}: `}${message}`;
 }
+
+/** Whether `value` is a whole number from `min` to `max`. */
+export function isWithin(value: number, min: number, max: number): boolean {
+  return Number.isInteger(value) && value >= min && value <= max;
+}

@@ -43,6 +43,7 @@ const WAIT_FOR_DATA = Duration.seconds(30);
  * may lack the last writes, so the wait is longer than a typical node restart.
  */
 const WAIT_FOR_MASTER = Duration.minutes(2);
+const RECOVERY_DELAYS = { whenEmptyAfter: WAIT_FOR_DATA, whenAbandonedAfter: WAIT_FOR_MASTER };
 
 /**
  * A set of defaults for the trade-off between consistency, availability and performance.
@@ -67,11 +68,7 @@ export class Profile {
     maxmemoryPolicy: 'noeviction',
     fence: false,
     holdsReplies: false,
-    recovery: {
-      whenEmpty: 'stay-down',
-      whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandonedAfter: WAIT_FOR_MASTER,
-    },
+    recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
 
   /**
@@ -89,11 +86,7 @@ export class Profile {
     maxmemoryPolicy: 'noeviction',
     fence: true,
     holdsReplies: false,
-    recovery: {
-      whenEmpty: 'stay-down',
-      whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandonedAfter: WAIT_FOR_MASTER,
-    },
+    recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
 
   /**
@@ -116,11 +109,7 @@ export class Profile {
     maxmemoryPolicy: 'allkeys-lru',
     fence: false,
     holdsReplies: false,
-    recovery: {
-      whenEmpty: 'start',
-      whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandonedAfter: WAIT_FOR_MASTER,
-    },
+    recovery: { whenEmpty: 'start', ...RECOVERY_DELAYS },
   });
 
   private constructor(

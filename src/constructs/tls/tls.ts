@@ -1,6 +1,6 @@
 import { ApiObject, type Duration } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { metadata, type PartProps } from '../kube/objects.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import type { TlsKeys, TlsSecret, TlsSecretKeys } from '../kube/tls-volume.js';
@@ -171,7 +171,7 @@ export function addCertificate(scope: Construct, props: CertificateProps): void 
 
 export function tlsSecretOf(topology: string, tls: Tls): TlsSecret {
   const { source, keys } = tls;
-  const name = source.kind === 'secret' && source.name !== undefined ? source.name : new Names(topology).tls;
+  const name = source.kind === 'secret' && source.name !== undefined ? source.name : objectNames(topology).tls;
   return { name, keys };
 }
 

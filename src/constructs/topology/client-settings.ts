@@ -1,5 +1,5 @@
 import { clientLabels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
@@ -39,7 +39,7 @@ export interface AccessPresence {
 /** Derives the connection settings for clients from the settings that `Topology.resolve()` returns. */
 export function clientFacts(settings: ClientSettings): ClientFacts {
   const { name, masterName, hasSeparateSentinels, access } = settings;
-  const names = new Names(name);
+  const names = objectNames(name);
   const { servers, sentinels } = secretsOf(name, settings.auth);
   const users = listedUsers(name, settings.auth, false).map((user) => ({ name: user.name, password: user.secret }));
   const arePending = settings.auth.defaultUser === 'used';

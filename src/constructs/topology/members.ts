@@ -1,4 +1,4 @@
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
@@ -9,13 +9,13 @@ import type { TopologySettings } from './settings.js';
 
 /** Returns the names of the server pods. Each is also the name of the pod's own Service. */
 export function serverPods({ name, servers }: TopologySettings): string[] {
-  const names = new Names(name);
+  const names = objectNames(name);
   return Array.from({ length: servers }, (_, ordinal) => names.server(ordinal));
 }
 
 export function sentinelPods(settings: TopologySettings): string[] {
   if (!settings.hasSeparateSentinels) return serverPods(settings);
-  const names = new Names(settings.name);
+  const names = objectNames(settings.name);
   return Array.from({ length: settings.sentinels }, (_, ordinal) => names.sentinel(ordinal));
 }
 
@@ -102,4 +102,12 @@ export function hasGateway({ profile, access }: TopologySettings): boolean {
 
 export function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf }: TopologySettings): boolean {
   return (migrateFrom ?? migrateTo ?? backup ?? restore ?? standbyOf) !== undefined;
+}
+
+/**
+ * Whether the topology's own components log in as ACL users. This is false in the first stage of adding users to a
+ * running topology (`defaultUser: used`), because some servers then still have only the default user.
+ */
+export function usesAclUsers({ auth }: TopologySettings): boolean {
+  return auth.users !== undefined && auth.defaultUser !== 'used';
 }

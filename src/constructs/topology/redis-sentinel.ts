@@ -8,7 +8,7 @@ import {
   type InventoryEntry,
 } from '../../contract/inventory.js';
 import type { Labels } from '../../contract/labels.js';
-import { MAX_TOPOLOGY_NAME_LENGTH, Names } from '../../contract/names.js';
+import { MAX_TOPOLOGY_NAME_LENGTH, objectNames } from '../../contract/names.js';
 import {
   type BindableContainer,
   type BindableWorkload,
@@ -30,10 +30,9 @@ import { TopologyValidationError } from '../schema/violation.js';
 import type { VerificationOptions } from '../verification/verification-options.js';
 import { clientFacts } from './client-settings.js';
 import { typeViolations } from './keys.js';
-import { contextOf, type Mounts, type TopologyContext } from './parts/context.js';
+import { addMounts, contextOf, type Mounts, type TopologyContext } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
-import { addMounts } from './parts/mounts.js';
 import { addCorePolicies, clientPorts } from './parts/network-policies.js';
 import { addVerification, VERIFICATION_ID } from './parts/verification.js';
 import {
@@ -325,7 +324,7 @@ function collision(one: PlacedTopology, other: PlacedTopology): string[] {
 }
 
 function statefulSets({ settings: { name, hasSeparateSentinels } }: PlacedTopology): string[] {
-  const { servers, sentinels } = new Names(name);
+  const { servers, sentinels } = objectNames(name);
   return hasSeparateSentinels ? [servers, sentinels] : [servers];
 }
 

@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { nameOf } from '../kube/reference.js';
 import { milliseconds } from '../schema/quantities.js';
@@ -39,7 +39,7 @@ export function summaryOf(settings: TopologySettings, props: RedisSentinelProps)
     client: clientFacts(settings),
     backups: backup && {
       from: `${backup.to.replace(/\/+$/, '')}/${settings.name}`,
-      config: nameOf(backup.config) ?? (backup.claim === undefined ? new Names(settings.name).backup : undefined),
+      config: nameOf(backup.config) ?? (backup.claim === undefined ? objectNames(settings.name).backup : undefined),
       claim: nameOf(backup.claim),
     },
     stopped: settings.stopped || undefined,

@@ -3,7 +3,7 @@ import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import type { Labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
+import { objectNames } from '../../contract/names.js';
 import { PASSWORD_FILE, PROGRAM_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import {
@@ -146,7 +146,7 @@ export class VerificationJob extends Construct {
   }
 
   private container(props: VerificationJobProps, volumes: readonly Volume[]): ContainerSpec {
-    const names = new Names(props.topology);
+    const names = objectNames(props.topology);
     const environment = {
       MODE: props.drill?.mode ?? 'verify',
       TOPOLOGY: props.topology,

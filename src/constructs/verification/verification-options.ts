@@ -1,7 +1,5 @@
 import { Duration } from 'cdk8s';
-import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
-import { seconds } from '../schema/quantities.js';
-import type { Violation } from '../schema/violation.js';
+import { DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
 
 /** Options for a failover drill. */
 export interface DrillOptions {
@@ -73,51 +71,4 @@ export interface VerificationOptions {
    * @default - the Job and its result are kept
    */
   readonly ttl?: Duration;
-}
-
-/** Validates the options. The paths of the violations are relative to `verification`. */
-export function* verificationViolations(options: VerificationOptions): Generator<Violation> {
-  yield* wholeSeconds(
-    'readyTimeout',
-    options.readyTimeout,
-    1,
-    'It limits how long the Job waits for the topology.',
-    '5m',
-  );
-  yield* wholeSeconds('ttl', options.ttl, 0, 'Kubernetes does not accept fractions of a second.', '1h');
-  if (options.drill) yield* drillViolations(options.drill);
-}
-
-function* wholeSeconds(
-  prop: string,
-  duration: Duration | undefined,
-  min: number,
-  why: string,
-  example: string,
-): Generator<Violation> {
-  if (duration === undefined) return;
-  const value = seconds(duration);
-  if (Number.isInteger(value) && value >= min) return;
-  yield {
-    path: [prop],
-    message: `'${prop}' must be whole seconds, at least ${min}, got ${value} s. Use a value such as ${example}, or remove it. ${why}`,
-  };
-}
-
-function* drillViolations(drill: Drill): Generator<Violation> {
-  const path = ['drill', drill.mode];
-  const { min, max } = DRILL_LIMIT_BOUNDS;
-  const limit = seconds(drill.limit);
-  if (!Number.isInteger(limit) || limit < min || limit > max) {
-    yield {
-      path: [...path, 'limit'],
-      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s. Choose a value in this range, or remove it to use ${DRILL_LIMIT_SECONDS[drill.mode]} s. A shorter limit leaves too little time to recover, and with a longer one the drill would write too many keys.`,
-    };
-  }
-  if (!Number.isInteger(drill.writers) || drill.writers < 1 || drill.writers > DRILL_WRITERS.max) {
-    yield {
-      path: [...path, 'writers'],
-      message: `'writers' must be a whole number from 1 to ${DRILL_WRITERS.max}, got ${drill.writers}. Remove it to use ${DRILL_WRITERS.default}. Each writer connects to the master and every Sentinel.`,
-    };
-  }
 }

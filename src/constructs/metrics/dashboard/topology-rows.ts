@@ -1,4 +1,4 @@
-import { Names } from '../../../contract/names.js';
+import { objectNames } from '../../../contract/names.js';
 import { CronJobSeries, type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { by, type DashboardRow, graph, stat, states, type ThresholdSteps, table } from './panel.js';
 
@@ -179,7 +179,7 @@ function agents(monitored: MonitoredTopology): DashboardRow {
 export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
   const { topology, backup } = monitored;
   if (!backup) return [];
-  const names = new Names(topology);
+  const names = objectNames(topology);
   const age = (title: string, cronJob: string, overdueAfter: number) =>
     stat({
       title,

@@ -1,6 +1,6 @@
 import { CONDITION_LIST, EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
-import { type MonitoredTopology, SeriesSelectors, Thresholds } from '../monitored-topology.js';
-import { AlertDurations, type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } from './alert.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { type AlertContext, type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } from './alert.js';
 
 /**
  * Returns the alerts that use the agents' metrics.
@@ -8,14 +8,12 @@ import { AlertDurations, type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } fr
  * Each expression aggregates by topology or by pod before it applies a threshold. As a result, topologies that share a
  * Prometheus are evaluated separately, and a pod that was replaced or is scraped twice counts only once.
  */
-export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
-  const series = new SeriesSelectors(monitored);
-  const durations = new AlertDurations(monitored);
+export function agentAlerts(context: AlertContext): AlertProps[] {
   const groups = [masterAlerts, conditionAlerts, receivingAlerts, serverStateAlerts, sentinelAlerts, agentHealthAlerts];
-  return groups.flatMap((group) => group(monitored, series, durations));
+  return groups.flatMap((group) => group(context));
 }
 
-function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, durations: AlertDurations): AlertProps[] {
+function masterAlerts({ monitored, series, durations }: AlertContext): AlertProps[] {
   const masters = `sum ${BY_TOPOLOGY} (max ${BY_POD} (${series.agent('server_role', { role: 'master' })}))`;
   return [
     {
@@ -48,13 +46,8 @@ function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, dur
   ];
 }
 
-function serverStateAlerts(
-  monitored: MonitoredTopology,
-  series: SeriesSelectors,
-  durations: AlertDurations,
-): AlertProps[] {
+function serverStateAlerts({ monitored, series, durations, thresholds }: AlertContext): AlertProps[] {
   const { backlog, isShared } = monitored;
-  const thresholds = new Thresholds(monitored);
   const backlogSize = isShared ? '' : ` (${Math.round(backlog / 2 ** 20)} MiB)`;
   const isMaster = `max ${BY_POD} (${series.agent('server_role', { role: 'master' })}) == 1`;
   const window = promDuration(durations.window);
@@ -101,12 +94,7 @@ function serverStateAlerts(
  */
 const ABSENCE_SECONDS = 60;
 
-function sentinelAlerts(
-  monitored: MonitoredTopology,
-  series: SeriesSelectors,
-  durations: AlertDurations,
-): AlertProps[] {
-  const thresholds = new Thresholds(monitored);
+function sentinelAlerts({ monitored, series, durations, thresholds }: AlertContext): AlertProps[] {
   const sentinels = thresholds.text('sentinels');
   // The maximum is used, so that one isolated agent does not raise the alert.
   const responding = `max ${BY_TOPOLOGY} (${series.agent('sentinels_reachable')})`;
@@ -142,11 +130,7 @@ function sentinelAlerts(
 }
 
 /** Returns an alert for each condition that can be true in the topology. */
-function conditionAlerts(
-  monitored: MonitoredTopology,
-  series: SeriesSelectors,
-  durations: AlertDurations,
-): AlertProps[] {
+function conditionAlerts({ monitored, series, durations }: AlertContext): AlertProps[] {
   const applicable = CONDITION_LIST.filter(([, { requires }]) => requires === undefined || monitored[requires]);
   return applicable.map(([type, { severity, forSeconds, summary, description }]) => {
     const selector = `redis_sentinel_agent_condition{namespace=%q, pod=%q, type='${type}'}`;
@@ -164,12 +148,7 @@ function conditionAlerts(
   });
 }
 
-function agentHealthAlerts(
-  monitored: MonitoredTopology,
-  series: SeriesSelectors,
-  durations: AlertDurations,
-): AlertProps[] {
-  const thresholds = new Thresholds(monitored);
+function agentHealthAlerts({ series, durations, thresholds }: AlertContext): AlertProps[] {
   const agents = series.agent('build_info');
   const waiting = 'printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}"';
   const reason = `{{ range query (${waiting} $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}`;
@@ -242,10 +221,9 @@ export function unlessReceiving(expr: string, monitored: MonitoredTopology): str
  * Every topology without `standbyOf` gets these alerts, because a user may remove `migrateFrom` or `restore` too early.
  * The topology then stays read-only, because its volumes record that it is still receiving data.
  */
-function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
+function receivingAlerts({ monitored, series, durations }: AlertContext): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.
   if (monitored.isSite) return [];
-  const durations = new AlertDurations(monitored);
   return [
     {
       name: 'Receiving',
@@ -259,7 +237,7 @@ function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
     {
       name: 'LoadFailed',
       severity: 'critical',
-      expr: `max by (namespace, topology) (${new SeriesSelectors(monitored).agent('load_failed')}) == 1`,
+      expr: `max by (namespace, topology) (${series.agent('load_failed')}) == 1`,
       forSeconds: durations.atLeast(60),
       summary: 'failed to load its data',
       description: 'A restore or a migration could not load all data. The topology stays read-only.',

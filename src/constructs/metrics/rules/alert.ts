@@ -1,6 +1,12 @@
 import page from '../../../../docs/runbooks.md';
 import type { RuleGroup } from '../../kube/objects.js';
-import type { MonitoredTopology, ThresholdName } from '../monitored-topology.js';
+import {
+  type MonitoredTopology,
+  onlyWith,
+  type SeriesSelectors,
+  type ThresholdName,
+  type Thresholds,
+} from '../monitored-topology.js';
 
 /**
  * The urgency of an alert.
@@ -42,19 +48,19 @@ export const ALERT_PREFIX = 'RedisSentinel';
  * Returns the Prometheus rule for an alert.
  * @param runbooks the URL of the runbooks page. Without it, the alert has the text of its runbook, but no link.
  */
-export function alert(props: AlertProps, topology: string, runbooks?: string): Alert {
+export function alert(props: AlertProps, { topology, isShared }: MonitoredTopology, runbooks?: string): Alert {
   const { severity, expr, forSeconds, isPerPod = false, summary, description } = props;
   const name = `${ALERT_PREFIX}${props.name}`;
   const subject = `{{ $labels.namespace }}/{{ $labels.${isPerPod ? 'pod' : 'topology'} }}`;
   return {
     alert: name,
-    expr,
+    expr: isShared ? onlyWith(expr, props.requires ?? 'servers') : expr,
     ...(forSeconds > 0 && { for: promDuration(forSeconds) }),
     labels: { severity },
     annotations: {
       summary: `Redis ${subject} ${summary}`,
       description,
-      runbook: runbookOf(name, topology),
+      runbook: runbookOf(name, isShared ? '{{ $labels.topology }}' : topology),
       ...(runbooks !== undefined && { runbook_url: `${runbooks}#${name.toLowerCase()}` }),
     },
   };
@@ -133,4 +139,12 @@ export class AlertDurations {
 
 function roundUp(seconds: number): number {
   return Math.ceil(seconds / 30) * 30;
+}
+
+/** A topology, and the helpers that build the expressions and delays of its alerts. */
+export interface AlertContext {
+  readonly monitored: MonitoredTopology;
+  readonly series: SeriesSelectors;
+  readonly durations: AlertDurations;
+  readonly thresholds: Thresholds;
 }

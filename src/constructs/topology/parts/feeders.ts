@@ -13,7 +13,7 @@ import { addFeederDeployment, type FeederProps } from '../../mover/feeder-deploy
 import type { Listener } from '../../network/topology-network-policy.js';
 import { bytes } from '../../schema/quantities.js';
 import { dataMemory } from '../../server/memory-budget.js';
-import type { TopologySettings } from '../settings.js';
+import { usesAclUsers } from '../members.js';
 import { connectionProps, type Mounts, serverHosts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 
@@ -97,10 +97,10 @@ export function addBackups(context: TopologyContext, mounts: Mounts): void {
     name: context.names.backup,
     components: ['backup', ...(backup?.continuous ? (['archive'] as const) : [])],
     listens: [FEED_LISTENER, ...(backup?.continuous ? [ARCHIVE_LISTENER] : [])],
-    reaches: ['members', 'dns', ...bucketEgress([backup, restore])],
+    reaches: [{ membersAs: 'members' }, 'dns', ...bucketEgress([backup, restore])],
   });
   new Backups(context.scope, 'Backups', {
-    ...connectionProps(context, mounts),
+    ...topologySide(context, mounts),
     backup,
     restore,
     server: {
@@ -110,10 +110,8 @@ export function addBackups(context: TopologyContext, mounts: Mounts): void {
       dataMemory: dataMemory(bytes(memory), maxmemory),
       memory,
     },
-    hasUsers: usesAclUsers(settings),
     images,
     resources: settings.resources.backup,
-    servers: serverHosts(settings),
     isSite: settings.standbyOf !== undefined,
   });
 }
@@ -121,20 +119,16 @@ export function addBackups(context: TopologyContext, mounts: Mounts): void {
 function feederProps(context: TopologyContext, mounts: Mounts, external: ExternalRedis): FeederProps {
   const { settings } = context;
   return {
-    ...connectionProps(context, mounts),
+    ...topologySide(context, mounts),
     external,
-    user: usesAclUsers(settings) ? ('mover' as const) : undefined,
-    servers: serverHosts(settings),
     image: settings.images.node,
     resources: settings.resources.mover,
     serviceAccount: settings.pod.serviceAccountName,
   };
 }
 
-/**
- * Whether the topology's own components log in as ACL users. This is false in the first stage of adding users to a
- * running topology (`defaultUser: used`), because some servers then still have only the default user.
- */
-function usesAclUsers({ auth }: TopologySettings): boolean {
-  return auth.users !== undefined && auth.defaultUser !== 'used';
+/** Returns the props with which a pod that copies data connects to the topology. */
+function topologySide(context: TopologyContext, mounts: Mounts) {
+  const user = usesAclUsers(context.settings) ? ('mover' as const) : undefined;
+  return { ...connectionProps(context, mounts), user, servers: serverHosts(context.settings) };
 }

@@ -45,7 +45,7 @@ export function addCorePolicies(context: TopologyContext): Construct | undefined
       ...(settings.access.external ? EXTERNAL_LISTENERS : []),
     ],
     reaches: [
-      'members',
+      { membersAs: 'members' },
       ...(hasFeeders(settings) ? (['feeders'] as const) : []),
       ...proxyEgress(settings.name, proxyRoles),
       'dns',
@@ -56,7 +56,7 @@ export function addCorePolicies(context: TopologyContext): Construct | undefined
       name: names.proxies,
       components: ['proxy'],
       listens: proxyListeners(proxyRoles),
-      reaches: ['as-proxy', 'dns'],
+      reaches: [{ membersAs: 'proxies' }, 'dns'],
     });
   }
   if (settings.auth.source.kind === 'generated' || (hasBackupUser(settings) && !settings.backup?.passwordSecret)) {

@@ -27,9 +27,9 @@ export function addVerification(context: TopologyContext, mounts: Mounts, option
     name: names.verification,
     components: ['verification'],
     reaches: [
-      'as-client',
+      { membersAs: 'clients' },
       // The agents are reachable even without a drill, so that `cdkrs verify` can run one without a redeployment.
-      holdsReplies ? 'as-feeder' : 'as-verification',
+      { membersAs: holdsReplies ? 'feeders' : 'verification' },
       ...proxyEgress(settings.name, proxyRoles),
       'dns',
     ],

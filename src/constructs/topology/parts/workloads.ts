@@ -1,3 +1,4 @@
+import { Size } from 'cdk8s';
 import type { Construct } from 'constructs';
 import type { ProxyRole } from '../../access/haproxy.js';
 import { Proxies } from '../../access/proxies.js';
@@ -8,10 +9,15 @@ import {
   SERVICE_PORTS,
   serverServicePorts,
 } from '../../access/services.js';
+import { agentContainer, engineContainer } from '../../agent/containers.js';
+import type { AuthFacts, PodProcesses } from '../../agent/environment.js';
+import { gatewayContainers } from '../../gateway/gateway-container.js';
 import { addServiceAccount, metadata } from '../../kube/objects.js';
-import { SentinelSet, ServerSet } from '../../server/member-sets.js';
+import { PodSet } from '../../kube/pod-set.js';
+import { type ExporterProps, exporterParts } from '../../metrics/exporter-container.js';
 import { serverPortsOf } from '../../server/profile.js';
-import { agentFacts, mayReceive, sentinelPods, serverPods } from '../members.js';
+import { agentFacts, mayReceive, sentinelPods, serverPods, usesAclUsers } from '../members.js';
+import type { TopologySettings } from '../settings.js';
 import type { Mounts, TopologyContext } from './context.js';
 
 export function addPodAccount({ scope, settings, names, part }: TopologyContext): void {
@@ -20,24 +26,84 @@ export function addPodAccount({ scope, settings, names, part }: TopologyContext)
   addServiceAccount(scope, 'ServiceAccount', account);
 }
 
+/**
+ * Adds the StatefulSet of the servers. Each pod also has an agent. It has a Sentinel too, unless the Sentinels run in
+ * their own pods.
+ */
 export function addServers(context: TopologyContext, mounts: Mounts): Construct {
-  const { servers, stopped, storage, hasSeparateSentinels } = context.settings;
-  return new ServerSet(context.scope, 'Servers', {
-    ...memberSetProps(context, mounts),
-    replicas: stopped ? 0 : servers,
-    storage,
-    withSentinels: !hasSeparateSentinels,
+  const { scope, settings, names } = context;
+  return new PodSet(scope, 'Servers', {
+    ...memberPod(context, mounts, settings.hasSeparateSentinels ? 'server' : 'server sentinel'),
+    name: names.servers,
+    component: 'server',
+    headless: names.serversHeadless,
+    replicas: settings.stopped ? 0 : settings.servers,
+    storage: settings.storage,
+    // Even without persistence, a replica writes the dump of a full sync to disk.
+    emptyDirSize: settings.memory,
   });
 }
 
+/**
+ * Adds the StatefulSet of Sentinels that run in their own pods, each with an agent.
+ *
+ * A Sentinel stores its vote and the master's address on its volume. If the Sentinels have no volumes, a recreated pod
+ * gets the master's address from the other Sentinels.
+ */
 export function addSentinels(context: TopologyContext, mounts: Mounts): Construct | undefined {
-  const { sentinels, stopped, sentinelStorage, hasSeparateSentinels } = context.settings;
-  if (!hasSeparateSentinels) return undefined;
-  return new SentinelSet(context.scope, 'Sentinels', {
-    ...memberSetProps(context, mounts),
-    replicas: stopped ? 0 : sentinels,
-    storage: sentinelStorage,
+  const { scope, settings, names } = context;
+  if (!settings.hasSeparateSentinels) return undefined;
+  return new PodSet(scope, 'Sentinels', {
+    ...memberPod(context, mounts, 'sentinel'),
+    name: names.sentinels,
+    component: 'sentinel',
+    headless: names.sentinelsHeadless,
+    replicas: settings.stopped ? 0 : settings.sentinels,
+    storage: settings.sentinelStorage,
+    emptyDirSize: Size.mebibytes(100),
   });
+}
+
+/** Returns the containers, mounts and placement of a pod that runs a server, a Sentinel or both. */
+function memberPod({ settings, names, part }: TopologyContext, mounts: Mounts, parts: PodProcesses) {
+  const { images, spread, resources, pod, access } = settings;
+  const props = { images, resources, facts: agentFacts(settings), external: access.external };
+  const exporter = exporterOf(settings, props.facts.auth, parts);
+  return {
+    ...part,
+    spread,
+    config: mounts.configMapNames,
+    secrets: mounts.secrets,
+    tls: mounts.tlsSecret,
+    serviceAccount: pod.serviceAccountName ?? names.serviceAccount,
+    container: engineContainer(parts === 'sentinel' ? 'sentinel' : 'redis', props),
+    // The agent and the Sentinel start before the server, because the agent decides when the server starts and in which
+    // role. They stop after the server, because the switchover at shutdown needs both of them.
+    sidecars: [
+      agentContainer(props, { parts, writesExporterPasswords: exporter?.withPassword ?? false }),
+      ...gatewayContainers(props, parts),
+      ...(parts === 'server sentinel' ? [engineContainer('sentinel', props)] : []),
+    ],
+    ...(exporter && exporterParts(exporter)),
+  };
+}
+
+/** Returns the settings of a pod's exporter, or undefined if no process in the pod is scraped. */
+function exporterOf(settings: TopologySettings, auth: AuthFacts, parts: PodProcesses): ExporterProps | undefined {
+  const { metrics, images, resources, tls } = settings;
+  const scrapesServer = parts !== 'sentinel' && metrics.exporter !== undefined;
+  const scrapesSentinel = parts !== 'server' && metrics.exporter?.sentinels === true;
+  if (!scrapesServer && !scrapesSentinel) return undefined;
+  const hasSentinelPassword = auth.sentinels === 'own' || (auth.sentinels === 'same' && auth.servers);
+  return {
+    image: images.exporter,
+    resources: resources.exporter,
+    tls: tls?.isInUse ? tls : undefined,
+    target: scrapesServer ? 'redis' : 'sentinel',
+    withSentinel: scrapesServer && scrapesSentinel,
+    withPassword: (scrapesServer && auth.servers) || (scrapesSentinel && hasSentinelPassword),
+    withUser: usesAclUsers(settings),
+  };
 }
 
 export function addProxies({ scope, settings, names, part, proxyRoles }: TopologyContext): Construct | undefined {
@@ -58,28 +124,6 @@ export function addProxies({ scope, settings, names, part, proxyRoles }: Topolog
     serviceAccount: pod.serviceAccountName ?? names.serviceAccount,
     spread,
   });
-}
-
-function memberSetProps({ settings, names, part }: TopologyContext, mounts: Mounts) {
-  const { images, spread, resources, pod, metrics, tls, access } = settings;
-  return {
-    ...part,
-    images,
-    spread,
-    resources,
-    config: mounts.configMapNames,
-    secrets: mounts.secrets,
-    tls: mounts.tlsSecret,
-    facts: agentFacts(settings),
-    external: access.external,
-    exporter: metrics.exporter && {
-      ...metrics.exporter,
-      image: images.exporter,
-      resources: resources.exporter,
-      tls: tls?.isInUse ? { clients: tls.clients } : undefined,
-    },
-    serviceAccount: pod.serviceAccountName ?? names.serviceAccount,
-  };
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Labels } from '../../../contract/labels.js';
 import type { ExternalAccessOptions, ServiceOptions } from '../../access/services.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { choice, count, listOf, required, text, textsByName } from '../../schema/value-kind.js';
-import { isDnsSubdomain, QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
+import { isDnsSubdomain, isWithin, QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
 import { isCidr } from './kubernetes.js';
 import type { MemberSettings } from './members.js';
 import { annotationRules } from './naming.js';
@@ -137,18 +137,14 @@ export function* accessRules(
   { access = {} }: AccessProps,
 ): Generator<Violation> {
   const { master, read, sentinel, external } = settings.access;
-  const services = { master, read };
   if (external) yield* externalAccessRules(external, settings, { master: master?.nodePort, read: read?.nodePort });
-  for (const [name, service] of Object.entries({
-    ...services,
-    sentinel,
-    external: external && { ...external, type: external.type ?? 'NodePort' },
-  })) {
+  const services = { master, read, sentinel, external: external && { ...external, type: external.type ?? 'NodePort' } };
+  for (const [name, service] of Object.entries(services)) {
     if (service) yield* serviceRules(['access', name], service);
   }
   for (const name of ['master', 'read'] as const) {
     const { replicas } = optionsOf(access[name]) ?? {};
-    if (replicas === undefined || (Number.isInteger(replicas) && replicas >= 1 && replicas <= MAX_PROXIES)) continue;
+    if (replicas === undefined || isWithin(replicas, 1, MAX_PROXIES)) continue;
     yield violation(
       ['access', name, 'replicas'],
       `'access.${name}.replicas' must be a whole number from 1 to ${MAX_PROXIES}`,
@@ -165,20 +161,11 @@ export function* accessRules(
       'Remove one of them. The same proxies serve both Services.',
     );
   }
-  yield* nodePortRules(services);
-}
-
-function* nodePortRules(services: Readonly<Record<string, ServiceOptions | undefined>>): Generator<Violation> {
-  const taken = new Map<number, string>();
-  for (const [name, service] of Object.entries(services)) {
-    if (service?.nodePort === undefined) continue;
-    const other = taken.get(service.nodePort);
-    taken.set(service.nodePort, name);
-    if (other === undefined) continue;
+  if (read?.nodePort !== undefined && read.nodePort === master?.nodePort) {
     yield violation(
-      ['access', name, 'nodePort'],
-      `'access.${name}.nodePort' must differ from 'access.${other}.nodePort'`,
-      service.nodePort,
+      ['access', 'read', 'nodePort'],
+      "'access.read.nodePort' must differ from 'access.master.nodePort'",
+      read.nodePort,
       "Choose another port, or remove 'nodePort'.",
     );
   }
@@ -199,10 +186,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
       nodePort,
       "Set 'type: NodePort', or remove 'nodePort'.",
     );
-  } else if (
-    nodePort !== undefined &&
-    !(Number.isInteger(nodePort) && nodePort >= MIN_NODE_PORT && nodePort <= MAX_NODE_PORT)
-  ) {
+  } else if (nodePort !== undefined && !isWithin(nodePort, MIN_NODE_PORT, MAX_NODE_PORT)) {
     yield violation(
       [...path, 'nodePort'],
       `'${prop}.nodePort' must be from ${MIN_NODE_PORT} to ${MAX_NODE_PORT}`,

@@ -10,7 +10,7 @@ import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
-import { objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
+import { isWithin, objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 import { imageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
@@ -191,7 +191,7 @@ function* externalRules({ store, remoteKey, refreshInterval }: ExternalSecretFie
 }
 
 function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Violation> {
-  if (!Number.isInteger(length) || length < 22 || length > 512) {
+  if (!isWithin(length, 22, 512)) {
     yield violation(
       ['auth', 'generated', 'length'],
       "'length' must be a whole number from 22 to 512",

@@ -13,7 +13,7 @@ import { Schedule } from '../../kube/schedule.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { bytes, duration, milliseconds } from '../../schema/quantities.js';
 import { count, flag, listOf, required, text, textsByName } from '../../schema/value-kind.js';
-import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
+import { isWithin, objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule, kubernetesRules } from './kubernetes.js';
 
@@ -333,7 +333,7 @@ function* retentionRules({ retention }: ResolvedBackup): Generator<Violation> {
     keepMonthly: monthly,
   })) {
     const min = key === 'keep' ? 1 : 0;
-    if (value === undefined || (Number.isInteger(value) && value >= min && value <= MAX_KEEP)) continue;
+    if (value === undefined || isWithin(value, min, MAX_KEEP)) continue;
     const rule = `'backup.${key}' must be a whole number from ${min} to ${MAX_KEEP}`;
     yield violation(
       ['backup', key],

@@ -3,7 +3,7 @@ import type { FailoverOptions, FailoverSettings, PollPeriods } from '../../agent
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, milliseconds } from '../../schema/quantities.js';
 import { count, flag } from '../../schema/value-kind.js';
-import type { Violation } from '../../schema/violation.js';
+import { isWithin, type Violation } from '../../schema/violation.js';
 import type { MemberSettings } from './members.js';
 import type { ProfileSettings } from './profile.js';
 import type { SafetySettings } from './safety.js';
@@ -147,9 +147,4 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       message: `'parallelSyncs' must be a whole number of at least 1, got ${settings.parallelSyncs}. Remove it to use 1. With 0, no replica would follow the new master.`,
     };
   }
-}
-
-/** Whether the value is an integer within the inclusive bounds. Sentinel accepts only whole milliseconds. */
-function isWithin(value: number, min: number, max: number): boolean {
-  return Number.isInteger(value) && value >= min && value <= max;
 }

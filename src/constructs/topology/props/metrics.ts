@@ -4,7 +4,7 @@ import type { AlertRuleOptions } from '../../metrics/rules/alerts.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, flag, text, textsByName } from '../../schema/value-kind.js';
-import { type Violation, violation } from '../../schema/violation.js';
+import { isWithin, type Violation, violation } from '../../schema/violation.js';
 import { annotationRules, labelRules, type NamingSettings } from './naming.js';
 
 /** Options for the redis_exporter containers. */
@@ -124,7 +124,7 @@ export function* metricsRules({
   }
   if (monitor?.interval !== undefined) {
     const interval = seconds(monitor.interval);
-    if (!Number.isInteger(interval) || interval < 1 || interval > MAX_INTERVAL) {
+    if (!isWithin(interval, 1, MAX_INTERVAL)) {
       yield {
         path: ['metrics', 'monitor', 'interval'],
         message: `'interval' must be whole seconds from 1 to ${MAX_INTERVAL} s, got ${interval} s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, so two intervals must fit in that time in case a scrape fails.`,

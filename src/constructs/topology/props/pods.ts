@@ -12,7 +12,14 @@ import { nameOf } from '../../kube/reference.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, listOf, named, text, textsByName } from '../../schema/value-kind.js';
-import { isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
+import {
+  isDnsSubdomain,
+  isWithin,
+  LABEL_VALUE,
+  QUALIFIED_NAME,
+  type Violation,
+  violation,
+} from '../../schema/violation.js';
 import { kubernetesRules, nodeAffinity } from './kubernetes.js';
 import { annotationRules, labelRules } from './naming.js';
 
@@ -119,7 +126,7 @@ const MAX_GRACE_S = 3600;
 const MAX_USER_ID = 2 ** 31 - 1;
 
 export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
-  if (!Number.isInteger(grace) || grace < MIN_GRACE_S || grace > MAX_GRACE_S) {
+  if (!isWithin(grace, MIN_GRACE_S, MAX_GRACE_S)) {
     yield {
       path: ['pod', 'terminationGracePeriod'],
       message: `'terminationGracePeriod' must be whole seconds from ${MIN_GRACE_S} to ${MAX_GRACE_S} s, got ${grace} s. Remove it to use ${GRACE_SECONDS}s. A terminating master first does a switchover, and then needs up to 35 s to wait for its replicas and write to disk.`,
@@ -152,7 +159,7 @@ function* userRules(user: PodOptions['securityContext'] = {}): Generator<Violati
   if (user === 'none') return;
   for (const [key, number] of Object.entries(user)) {
     const min = key === 'runAsUser' ? 1 : 0;
-    if (number === undefined || (Number.isInteger(number) && number >= min && number <= MAX_USER_ID)) continue;
+    if (number === undefined || isWithin(number, min, MAX_USER_ID)) continue;
     yield violation(
       ['pod', 'securityContext', key],
       `'${key}' must be a whole number from ${min} to ${MAX_USER_ID}`,

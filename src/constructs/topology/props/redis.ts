@@ -2,7 +2,7 @@ import { supportedSince, supports } from '../../../contract/engine/directives.js
 import type { EntriesOf } from '../../schema/mappings.js';
 import { bytes, size, sizeText } from '../../schema/quantities.js';
 import { choice, count, describeValue, isMapping, listOf, mapped, type ValueKind } from '../../schema/value-kind.js';
-import { type Violation, violation } from '../../schema/violation.js';
+import { isWithin, type Violation, violation } from '../../schema/violation.js';
 import {
   MODULES,
   MODULES_SINCE,
@@ -179,7 +179,7 @@ function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSetting
 
 function* ioThreadRules({ ioThreads, resources }: RedisSettings & ResourceSettings): Generator<Violation> {
   const { cpu } = resources.redis.requests;
-  if (!Number.isInteger(ioThreads) || ioThreads < 1 || ioThreads > MAX_IO_THREADS) {
+  if (!isWithin(ioThreads, 1, MAX_IO_THREADS)) {
     const problem = `'ioThreads' must be a whole number from 1 to ${MAX_IO_THREADS}`;
     yield violation(['ioThreads'], problem, ioThreads, 'Remove it to use only the main thread.');
   } else if (ioThreads > 1 && millicores(cpu) < ioThreads * 1000) {

@@ -1,14 +1,10 @@
+import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../../contract/verification-limits.js';
 import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
-import { duration } from '../../schema/quantities.js';
+import { duration, seconds } from '../../schema/quantities.js';
 import { count, text } from '../../schema/value-kind.js';
-import type { Violation } from '../../schema/violation.js';
-import {
-  Drill,
-  type DrillOptions,
-  type VerificationOptions,
-  verificationViolations,
-} from '../../verification/verification-options.js';
+import { isWithin, type Violation } from '../../schema/violation.js';
+import { Drill, type DrillOptions, type VerificationOptions } from '../../verification/verification-options.js';
 import { imageRules } from './engine.js';
 
 /** The props for the verification Job. */
@@ -59,9 +55,39 @@ export function resolveVerification({ verification }: VerificationProps): Verifi
   return { verification: optionsOf(verification) };
 }
 
+const DURATIONS = [
+  { prop: 'readyTimeout', min: 1, example: '5m', why: 'It limits how long the Job waits for the topology.' },
+  { prop: 'ttl', min: 0, example: '1h', why: 'Kubernetes does not accept fractions of a second.' },
+] as const;
+
 export function* verificationRules({ verification }: VerificationSettings): Generator<Violation> {
   if (!verification) return;
-  for (const { path, message } of verificationViolations(verification))
-    yield { path: ['verification', ...path], message };
+  for (const { prop, min, example, why } of DURATIONS) {
+    const value = verification[prop] && seconds(verification[prop]);
+    if (value === undefined || (Number.isInteger(value) && value >= min)) continue;
+    yield {
+      path: ['verification', prop],
+      message: `'${prop}' must be whole seconds, at least ${min}, got ${value} s. Use a value such as ${example}, or remove it. ${why}`,
+    };
+  }
+  if (verification.drill) yield* drillRules(verification.drill);
   yield* imageRules(['verification', 'image'], verification.image, 'node:24');
+}
+
+function* drillRules(drill: Drill): Generator<Violation> {
+  const path = ['verification', 'drill', drill.mode];
+  const { min, max } = DRILL_LIMIT_BOUNDS;
+  const limit = seconds(drill.limit);
+  if (!isWithin(limit, min, max)) {
+    yield {
+      path: [...path, 'limit'],
+      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s. Choose a value in this range, or remove it to use ${DRILL_LIMIT_SECONDS[drill.mode]} s. A shorter limit leaves too little time to recover, and with a longer one the drill would write too many keys.`,
+    };
+  }
+  if (!isWithin(drill.writers, 1, DRILL_WRITERS.max)) {
+    yield {
+      path: [...path, 'writers'],
+      message: `'writers' must be a whole number from 1 to ${DRILL_WRITERS.max}, got ${drill.writers}. Remove it to use ${DRILL_WRITERS.default}. Each writer connects to the master and every Sentinel.`,
+    };
+  }
 }
