@@ -20,7 +20,7 @@ export interface CertificateOptions {
   readonly usage?: string;
 }
 
-const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
+const NEW_KEY = '-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout tls.key';
 
 /**
  * A temporary CA for local runs of a topology and for tests. It uses the `openssl` command, because Node.js cannot sign
@@ -31,45 +31,23 @@ export class CertificateAuthority {
   readonly certificate: string;
 
   /**
-   * Creates a CA with the common name `name`.
+   * Creates a CA with the common name `name`, which must not contain spaces.
    * @throws if `openssl` is not installed
    */
   constructor(name = 'rehearsal') {
-    const made = inFolder((openssl) => {
-      openssl(
-        ...['req', '-x509', ...NEW_KEY, '-keyout', 'ca.key', '-out', 'ca.crt', '-days', '60', '-subj', `/CN=${name}`],
-        ...['-addext', 'basicConstraints=critical,CA:TRUE', '-addext', 'keyUsage=critical,keyCertSign,cRLSign'],
-      );
-      return ['ca.key', 'ca.crt'];
-    });
-    [this.key, this.certificate] = made as [string, string];
+    const usage = '-addext basicConstraints=critical,CA:TRUE -addext keyUsage=critical,keyCertSign,cRLSign';
+    const made = generate([`req -x509 ${NEW_KEY} -out tls.crt -days 60 -subj /CN=${name} ${usage}`]);
+    this.key = made.key;
+    this.certificate = made.certificate;
   }
 
   issue({ names, days = 30, usage = 'serverAuth, clientAuth' }: CertificateOptions): IssuedCertificate {
     const extensions = `subjectAltName=${names.join(',')}\nextendedKeyUsage=${usage}\nbasicConstraints=CA:FALSE\n`;
     const files = { 'ca.key': this.key, 'ca.crt': this.certificate, extensions };
-    const made = inFolder((openssl) => {
-      openssl('req', ...NEW_KEY, '-keyout', 'tls.key', '-out', 'tls.csr', '-subj', '/CN=redis-sentinel');
-      openssl(
-        ...[
-          'x509',
-          '-req',
-          '-in',
-          'tls.csr',
-          '-CA',
-          'ca.crt',
-          '-CAkey',
-          'ca.key',
-          '-CAcreateserial',
-          '-days',
-          `${days}`,
-        ],
-        ...['-sha256', '-extfile', 'extensions', '-out', 'tls.crt'],
-      );
-      return ['tls.crt', 'tls.key'];
-    }, files);
-    const [certificate, key] = made as [string, string];
-    return { certificate, key, ca: this.certificate };
+    const request = `req ${NEW_KEY} -out tls.csr -subj /CN=redis-sentinel`;
+    const signer = '-CA ca.crt -CAkey ca.key -CAcreateserial';
+    const sign = `x509 -req -in tls.csr ${signer} -days ${days} -sha256 -extfile extensions -out tls.crt`;
+    return { ...generate([request, sign], files), ca: this.certificate };
   }
 }
 
@@ -81,19 +59,13 @@ export function contentOf(files: IssuedCertificate): Record<string, string> {
   };
 }
 
-/**
- * Writes `files` to a temporary folder and calls `make`, which runs `openssl` there. `make` returns the names of its
- * output files, and this function returns their contents.
- */
-function inFolder(
-  make: (openssl: (...words: string[]) => void) => readonly string[],
-  files: Readonly<Record<string, string>> = {},
-): string[] {
+/** Runs `openssl` commands in a temporary folder with `files`, and returns the tls.crt and tls.key that they write. */
+function generate(commands: readonly string[], files: Readonly<Record<string, string>> = {}) {
   const cwd = mkdtempSync(join(tmpdir(), 'redis-sentinel-ca-'));
   try {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text, { mode: 0o600 });
-    const names = make((...words) => run(words, cwd));
-    return names.map((name) => readFileSync(join(cwd, name), 'utf8'));
+    for (const command of commands) run(command.split(' '), cwd);
+    return { certificate: readFileSync(join(cwd, 'tls.crt'), 'utf8'), key: readFileSync(join(cwd, 'tls.key'), 'utf8') };
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }

@@ -14,7 +14,7 @@ export interface ContainerPlan {
   readonly folder: string;
   readonly log: string;
   readonly preStop?: string[];
-  readonly probes: Partial<Record<ProbeKind, ProbePlan>>;
+  readonly readinessProbe?: ProbePlan;
 }
 
 /** The result of a command that ran in a container. */
@@ -158,8 +158,6 @@ export class LocalContainer {
     appendFileSync(this.plan.log, `--- ${new Date().toISOString()} ${this.plan.title} ${text}\n`);
   }
 }
-
-export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
 /** An exec or HTTP probe whose command or URL has been translated for a locally emulated pod. */
 export type ProbePlan = { readonly timeoutMs: number } & ({ readonly command: string[] } | { readonly url: string });

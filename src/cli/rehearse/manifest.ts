@@ -1,7 +1,15 @@
 import type { Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
 import { EXPORTER, VOLUMES } from '../../constructs/kube/container.js';
 import { type Component, POD_NAME_LABEL, selector } from '../../contract/labels.js';
-import { configMapsIn, containersOf, findObject, type KubeObject, type Workload } from '../shared/kubernetes.js';
+import {
+  configMapsIn,
+  containersOf,
+  findObject,
+  type KubeObject,
+  matches,
+  variableOf,
+  type Workload,
+} from '../shared/kubernetes.js';
 
 /** A pod that a StatefulSet or Job in the manifest would create. */
 export interface PodPlan {
@@ -56,11 +64,8 @@ export class RehearsedManifest {
    * server pods are searched first, then the dedicated Sentinel pods.
    */
   declared(name: string, otherwise: string): string {
-    const found = [this.servers[0], this.separateSentinels[0]]
-      .flatMap((pod) => containersOf(pod?.spec))
-      .flatMap(({ env = [] }) => env)
-      .find((variable) => variable.name === name);
-    return found?.value ?? otherwise;
+    const containers = [this.servers[0], this.separateSentinels[0]].flatMap((pod) => containersOf(pod?.spec));
+    return variableOf(containers, name) ?? otherwise;
   }
 
   get serverConfiguration(): string {
@@ -93,8 +98,8 @@ export class RehearsedManifest {
   podsBehind(service: string): PodPlan[] {
     const spec = this.find('Service', service)?.spec as ServiceSpec | undefined;
     if (!spec?.selector) return [];
-    const selected = spec.selector;
-    return [...this.servers, ...this.separateSentinels].filter(({ labels }) => matches(labels, selected));
+    const matchLabels = spec.selector;
+    return [...this.servers, ...this.separateSentinels].filter(({ labels }) => matches({ matchLabels }, labels));
   }
 
   private missing(isSelected: (volume: string) => boolean): string[] {
@@ -120,11 +125,7 @@ export function secretsIn({ secret, projected }: Volume): string[] {
 }
 
 function isOf(object: KubeObject, topology: string, component: Component): boolean {
-  return matches(template(object).labels, selector(topology, component));
-}
-
-function matches(labels: Readonly<Record<string, string>>, selected: Readonly<Record<string, string>>): boolean {
-  return Object.entries(selected).every(([key, value]) => labels[key] === value);
+  return matches({ matchLabels: selector(topology, component) }, template(object).labels);
 }
 
 function template(object: KubeObject): { spec: PodSpec; labels: Record<string, string> } {

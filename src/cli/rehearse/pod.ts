@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Container as ContainerSpec, EnvVar } from 'kubernetes-types/core/v1.js';
 import type { Modules } from './binaries.js';
-import { type ContainerPlan, LocalContainer, type ProbeKind, planProbe, runProbe } from './container.js';
+import { type ContainerPlan, LocalContainer, planProbe, runProbe } from './container.js';
 import type { PodPlan, RehearsedManifest } from './manifest.js';
 import { PodFiles, type SecretValue } from './pod-files.js';
 import { signalAll } from './processes.js';
@@ -28,7 +28,7 @@ export class LocalPod {
   readonly containers: LocalContainer[];
   private readonly sidecars: LocalContainer[];
   private readonly mains: LocalContainer[];
-  private readonly files: PodFiles;
+  readonly files: PodFiles;
 
   constructor(
     readonly context: PodContext,
@@ -99,18 +99,14 @@ export class LocalPod {
     this.files.loseClaims();
   }
 
-  refreshSecret(): void {
-    this.files.refreshSecret();
-  }
-
   signal(signal: NodeJS.Signals): void {
     for (const { processes } of this.containers) signalAll(processes, signal);
   }
 
-  /** Runs each container's probe of this kind once. Returns true if all containers are running and no probe fails. */
-  async probe(kind: ProbeKind): Promise<boolean> {
+  /** Runs each container's readiness probe once. Returns true if all containers are running and no probe fails. */
+  async isReady(): Promise<boolean> {
     const results = this.containers.map(async (container) => {
-      const probe = container.plan.probes[kind];
+      const probe = container.plan.readinessProbe;
       if (!container.running) return false;
       return !probe || runProbe(probe, container);
     });
@@ -142,11 +138,7 @@ export class LocalPod {
       folder: this.folder,
       log: join(this.folder, 'logs', `${spec.name}.log`),
       preStop: preStop && localCommand(preStop),
-      probes: {
-        startup: planProbe(spec.startupProbe, spec, probe),
-        liveness: planProbe(spec.livenessProbe, spec, probe),
-        readiness: planProbe(spec.readinessProbe, spec, probe),
-      },
+      readinessProbe: planProbe(spec.readinessProbe, spec, probe),
     };
   }
 }

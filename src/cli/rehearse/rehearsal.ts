@@ -1,16 +1,56 @@
-import { rmSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { OLDEST_VERSION } from '../../contract/engine/engine.js';
+import { isAtLeast } from '../../contract/versions/version.js';
 import { within } from '../../redis/timer.js';
 import { onExit } from '../shared/interrupt.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { type Assembly, assemble, type RehearsalOptions } from './assembly.js';
-import type { EngineName } from './binaries.js';
-import type { CertificateAuthority } from './certificates.js';
+import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
+import { type Binaries, type EngineName, gatherBinaries, Modules, type ShellKind } from './binaries.js';
+import { CertificateAuthority } from './certificates.js';
 import type { LocalContainer } from './container.js';
-import type { LocalPod } from './pod.js';
-import { disown, type ProcessInfo, signalAll } from './processes.js';
+import { endpointsOf, portsOf, type RehearsalEndpoints } from './endpoints.js';
+import { type PodPlan, RehearsedManifest } from './manifest.js';
+import { LocalPod } from './pod.js';
+import type { SecretValue } from './pod-files.js';
+import { disown, FOLDER_PREFIX, own, type ProcessInfo, removeAbandonedRuns, signalAll } from './processes.js';
 import { COMMAND_TIMEOUT_MS, RehearsalView } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
+
+export interface RehearsalOptions {
+  /**
+   * The folders to search for the Redis or Valkey programs, in the format of `PATH`.
+   * @default - the PATH of this process
+   */
+  readonly searchPath?: string;
+  /**
+   * The folders to search for Redis modules, in the format of `PATH`. A module that is not found is skipped.
+   * @default - the module folders of the official image and of Debian's packages
+   */
+  readonly modulePath?: string;
+  /**
+   * Whether pods address each other by host name instead of by IP address. In a cluster, pods use host names if TLS is
+   * enabled.
+   * @default false
+   */
+  readonly named?: boolean;
+  /** The shell that runs the containers' scripts. @default 'system' */
+  readonly shell?: ShellKind;
+  /**
+   * The delay before each consecutive restart of a container, in milliseconds. The last value repeats.
+   * @default [0, 1000] - shorter than the kubelet's 0 s, 10 s, 20 s, … 5 min, to keep rehearsals fast
+   */
+  readonly backoffMs?: readonly number[];
+}
+
+/** The last octet of the loopback address of the first dedicated Sentinel pod. Server pods start at 1. */
+const FIRST_SENTINEL_HOST = 101;
+
+const VERIFICATION_HOST = 201;
 
 /**
  * The default timeout for waiting on a condition. It is long enough for one failed Sentinel election, and expires
@@ -36,67 +76,87 @@ const SERVER_PROGRAM = /^(redis|valkey)-server$/;
  * ```
  *
  * It emulates the kubelet's start and stop order, restarts, hooks, grace periods, volumes, and how PID 1 handles
- * SIGTERM. Probes run only on request. It does not emulate network partitions, DNS, NetworkPolicies, resource limits,
+ * SIGTERM. Readiness probes run on request. It does not emulate network partitions, DNS, NetworkPolicies, resource limits,
  * user IDs, read-only file systems or restarts by a liveness probe.
  */
 export class Rehearsal {
   /** Queries the servers and Sentinels directly. */
   readonly view: RehearsalView;
+  /** The addresses, ports and credentials for connecting to the pods. */
+  readonly endpoints: RehearsalEndpoints;
+  readonly topology: string;
+  readonly engine: EngineName;
+  /** Messages on how the local run differs from the manifest, such as substituted Secrets and missing modules. */
+  readonly notes: readonly string[];
+  private readonly binaries: Binaries;
+  private readonly modules: Modules;
+  private readonly hosts: ReadonlyMap<string, number>;
+  /** The server and Sentinel pods, by name. */
+  private readonly localPods = new Map<string, LocalPod>();
+  private readonly secret: SecretValue = { passwordSeed: randomBytes(18).toString('base64url'), changed: new Map() };
   private readonly writers: Writer[] = [];
   private readonly cancelCleanup: () => void;
+  private verification?: LocalPod;
+  private ownAuthority?: CertificateAuthority;
   private closed = false;
 
-  /** Prepares a rehearsal without starting any pods. */
+  /** Creates a temporary folder, reserves loopback addresses, and sets up the pods without starting them. */
   static async create(objects: readonly KubeObject[], options: RehearsalOptions = {}): Promise<Rehearsal> {
-    return new Rehearsal(await assemble(objects, options));
+    removeAbandonedRuns();
+    const manifest = new RehearsedManifest(objects);
+    const folder = mkdtempSync(join(tmpdir(), FOLDER_PREFIX));
+    let block: AddressBlock | undefined;
+    try {
+      own(folder);
+      block = await claimAddresses([...hostsOf(manifest).values()], Object.values(portsOf(manifest)));
+      return new Rehearsal(folder, block, manifest, options);
+    } catch (error) {
+      block?.release();
+      rmSync(folder, { recursive: true, force: true });
+      throw error;
+    }
   }
 
-  private constructor(private readonly assembly: Assembly) {
-    this.view = new RehearsalView(assembly.endpoints);
+  private constructor(
+    readonly folder: string,
+    private readonly block: AddressBlock,
+    private applied: RehearsedManifest,
+    private readonly options: RehearsalOptions,
+  ) {
+    const { shell = 'system', searchPath = process.env.PATH ?? '' } = options;
+    this.topology = applied.topology;
+    this.engine = applied.declared('ENGINE', 'redis') as EngineName;
+    this.binaries = gatherBinaries(join(folder, 'bin'), this.engine, shell, searchPath);
+    this.hosts = hostsOf(applied);
+    this.modules = new Modules(options.modulePath);
+    this.provideCertificate();
+    for (const name of this.hosts.keys()) this.recreatePod(name);
+    this.verification = applied.verification && this.podOf(applied.verification);
+    this.endpoints = endpointsOf(() => this.applied, this.localPods, this.secret, this.addressOf);
+    this.notes = [...notesOn(applied, this.binaries), ...this.modules.notesOn(applied.serverConfiguration)];
+    this.view = new RehearsalView(this.endpoints);
     // The containers run in their own sessions, so they would otherwise outlive this process.
     this.cancelCleanup = onExit(() => {
       for (const { containers } of this.allPods()) for (const container of containers) container.killNow();
-      rmSync(assembly.folder, { recursive: true, force: true });
+      rmSync(folder, { recursive: true, force: true });
     });
   }
 
   /** The names of the server pods, in ordinal order. */
   get servers(): readonly string[] {
-    return this.assembly.endpoints.servers;
+    return this.endpoints.servers;
   }
 
   get sentinels(): readonly string[] {
-    return this.assembly.endpoints.sentinels;
-  }
-
-  /** The addresses, ports and credentials for connecting to the pods. */
-  get endpoints() {
-    return this.assembly.endpoints;
+    return this.endpoints.sentinels;
   }
 
   get pods(): readonly string[] {
-    return [...this.assembly.pods.keys()];
-  }
-
-  get topology(): string {
-    return this.assembly.manifest.topology;
-  }
-
-  get engine(): EngineName {
-    return this.assembly.engine;
-  }
-
-  /** Messages on how the local run differs from the manifest, such as substituted Secrets and missing modules. */
-  get notes(): readonly string[] {
-    return this.assembly.notes;
+    return [...this.localPods.keys()];
   }
 
   get version(): string {
-    return this.assembly.binaries.version;
-  }
-
-  get folder(): string {
-    return this.assembly.folder;
+    return this.binaries.version;
   }
 
   /** Starts the given pods, or all pods, without waiting for them to become ready. */
@@ -112,7 +172,7 @@ export class Rehearsal {
   async replacePod(name: string): Promise<void> {
     await this.deletePod(name);
     if (this.closed) return;
-    this.assembly.recreatePod(name);
+    this.recreatePod(name);
     this.start([name]);
   }
 
@@ -121,7 +181,9 @@ export class Rehearsal {
    * immediately. Each pod uses it only after `replacePod`.
    */
   apply(objects: readonly KubeObject[]): void {
-    this.assembly.apply(objects);
+    this.applied = new RehearsedManifest(objects);
+    this.provideCertificate();
+    this.verification = this.applied.verification && this.podOf(this.applied.verification);
   }
 
   /** Shuts a pod down gracefully, without replacing it. */
@@ -152,7 +214,7 @@ export class Rehearsal {
    * @param key the Secret key to change, or an empty string for all keys
    */
   changePassword(password: string, key = ''): void {
-    this.assembly.secret.changed.set(key, password);
+    this.secret.changed.set(key, password);
   }
 
   /**
@@ -160,9 +222,8 @@ export class Rehearsal {
    * @throws if the rehearsal did not create a certificate
    */
   get authority(): CertificateAuthority {
-    const { authority } = this.assembly;
-    if (!authority) throw new Error('the rehearsal has generated no certificate');
-    return authority;
+    if (!this.ownAuthority) throw new Error('the rehearsal has generated no certificate');
+    return this.ownAuthority;
   }
 
   /**
@@ -171,13 +232,18 @@ export class Rehearsal {
    * @param trusted the CAs in the CA bundle @default - only the signing CA
    * @param days the validity period @default 30
    */
-  renewCertificate(by?: CertificateAuthority, trusted?: readonly CertificateAuthority[], days?: number): void {
-    this.assembly.renewCertificate(by, trusted, days);
+  renewCertificate(by = this.authority, trusted: readonly CertificateAuthority[] = [by], days?: number): void {
+    const addresses = [...this.hosts.keys()].map(this.addressOf);
+    const names = addresses.flatMap((address) => [`IP:${address}`, `DNS:${nameOf(address)}`]);
+    const externalHost = this.applied.declared('EXTERNAL_HOST', '');
+    if (externalHost !== '') names.push(`${isIP(externalHost) ? 'IP' : 'DNS'}:${externalHost}`);
+    const ca = trusted.map(({ certificate }) => certificate).join('');
+    this.secret.certificate = { ...by.issue({ names, days }), ca };
   }
 
   /** Updates a pod's mounted Secret files, as the kubelet does up to two minutes after a Secret changes. */
   refreshSecret(pod: string): void {
-    this.pod(pod).refreshSecret();
+    this.pod(pod).files.refreshSecret();
   }
 
   /**
@@ -269,18 +335,14 @@ export class Rehearsal {
   }
 
   async verify(): Promise<{ code: number; output: string } | undefined> {
-    return this.assembly.verification?.runOnce(VERIFY_TIMEOUT_MS);
+    return this.verification?.runOnce(VERIFY_TIMEOUT_MS);
   }
 
   /** The last lines of every container's log. */
   tails(lines = 12): string {
-    const logs = [...this.assembly.pods.values()].flatMap(({ containers }) => containers);
-    return logs
-      .map(
-        (container) =>
-          `==> ${container.plan.title}\n${container.output().trimEnd().split('\n').slice(-lines).join('\n')}`,
-      )
-      .join('\n');
+    const containers = [...this.localPods.values()].flatMap((pod) => pod.containers);
+    const tail = (container: LocalContainer) => container.output().trimEnd().split('\n').slice(-lines);
+    return containers.flatMap((container) => [`==> ${container.plan.title}`, ...tail(container)]).join('\n');
   }
 
   /** Stops all writers and processes, and releases the addresses. Deletes the folder unless `keep` is set. */
@@ -289,18 +351,42 @@ export class Rehearsal {
     await within(5000, Promise.all(this.writers.map((writer) => writer.stop())));
     await Promise.all(this.allPods().map((pod) => pod.crash()));
     this.cancelCleanup();
-    this.assembly.block.release();
+    this.block.release();
     if (keep) disown(this.folder);
     else rmSync(this.folder, { recursive: true, force: true });
   }
 
+  /** Recreates a pod from the current manifest, without starting it. */
+  private recreatePod(name: string): void {
+    const plan = [...this.applied.servers, ...this.applied.separateSentinels].find((one) => one.name === name);
+    if (plan) this.localPods.set(name, this.podOf(plan));
+  }
+
+  private readonly addressOf = (pod: string): string => this.block.address(this.hosts.get(pod) ?? VERIFICATION_HOST);
+
+  private provideCertificate(): void {
+    if (this.ownAuthority || this.applied.missingCertificate === undefined) return;
+    this.ownAuthority = new CertificateAuthority();
+    this.renewCertificate();
+  }
+
+  private podOf(plan: PodPlan): LocalPod {
+    const { addressOf, secret, modules } = this;
+    const { named, backoffMs = [0, 1000] } = this.options;
+    const hostOf = (pod: string) => (named ? nameOf(addressOf(pod)) : addressOf(pod));
+    return new LocalPod(
+      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf },
+      join(this.folder, plan.name),
+      { ...this.binaries, secret, modules, backoffMs },
+    );
+  }
+
   private allPods(): LocalPod[] {
-    const { pods, verification } = this.assembly;
-    return [...pods.values(), ...(verification ? [verification] : [])];
+    return [...this.localPods.values(), ...(this.verification ? [this.verification] : [])];
   }
 
   private pod(name: string): LocalPod {
-    const found = this.assembly.pods.get(name);
+    const found = this.localPods.get(name);
     if (found) return found;
     throw new Error(`there is no pod '${name}'. Use one of: ${this.pods.join(', ')}`);
   }
@@ -309,4 +395,25 @@ export class Rehearsal {
 function describe(processes: ProcessInfo[]): string {
   if (processes.length === 0) return 'the container is not running';
   return `its processes are ${processes.map(({ program }) => program).join(', ')}`;
+}
+
+function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string, number> {
+  return new Map([
+    ...servers.map(({ name }, ordinal): [string, number] => [name, 1 + ordinal]),
+    ...separateSentinels.map(({ name }, ordinal): [string, number] => [name, FIRST_SENTINEL_HOST + ordinal]),
+  ]);
+}
+
+function notesOn(manifest: RehearsedManifest, { version }: Binaries): string[] {
+  const lacksWaitAof = manifest.declared('HOLDS_REPLIES', 'no') === 'yes' && !isAtLeast(version, OLDEST_VERSION.redis);
+  return [
+    ...(lacksWaitAof ? [`Redis ${version} has no WAITAOF, so replies do not wait for the replicas' disks`] : []),
+    ...manifest.missingSecrets.map(
+      (secret) => `Secret '${secret}' is not in the manifest, so a random password is used`,
+    ),
+    ...(manifest.missingCertificate === undefined
+      ? []
+      : [`Secret '${manifest.missingCertificate}' is not in the manifest, so a temporary certificate is used`]),
+    ...(manifest.hasExporters ? ['the exporters are not run'] : []),
+  ];
 }

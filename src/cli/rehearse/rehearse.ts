@@ -4,8 +4,7 @@ import { alignColumns, alignRow } from '../../contract/table.js';
 import type { VerificationEvent } from '../../contract/verification.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { inSeconds } from '../shared/phrases.js';
-import type { RehearsalOptions } from './assembly.js';
-import { Rehearsal } from './rehearsal.js';
+import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {
@@ -136,10 +135,7 @@ class Scenario {
     const writer = await this.write();
     const faultAt = rehearsal.killServer(master);
     this.emit('killed', `the server of ${master}, by SIGKILL`);
-    const newMaster = await rehearsal.masterOtherThan(master);
-    const afterMs = Math.round(performance.now() - faultAt);
-    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the kill`, { master: newMaster, afterMs });
-    await this.resumed(writer, faultAt, newMaster);
+    const newMaster = await this.failover(master, writer, faultAt, 'the kill');
     await this.healthy();
     await this.countLostWrites(writer);
     return newMaster;
@@ -151,13 +147,7 @@ class Scenario {
     const faultAt = performance.now();
     this.emit('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
-    const newMaster = await rehearsal.masterOtherThan(master);
-    const afterMs = Math.round(performance.now() - faultAt);
-    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the deletion began`, {
-      master: newMaster,
-      afterMs,
-    });
-    await this.resumed(writer, faultAt, newMaster);
+    await this.failover(master, writer, faultAt, 'the deletion began');
     await replaced;
     this.emit('replaced', `pod ${master} was terminated, and its replacement has started`);
     await this.healthy();
@@ -176,7 +166,11 @@ class Scenario {
     return writer;
   }
 
-  private async resumed(writer: Writer, faultAt: number, newMaster: string): Promise<void> {
+  /** Waits until another server is the master and acknowledges writes. Returns the name of its pod. */
+  private async failover(master: string, writer: Writer, faultAt: number, fault: string): Promise<string> {
+    const newMaster = await this.rehearsal.masterOtherThan(master);
+    const afterMs = Math.round(performance.now() - faultAt);
+    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after ${fault}`, { master: newMaster, afterMs });
     const first = () => writer.acks.find(({ at, server }) => at > faultAt && server === newMaster);
     await this.rehearsal.until(
       () => first() !== undefined,
@@ -185,6 +179,7 @@ class Scenario {
     );
     const gap = writer.gapMs(faultAt - WRITE_BEFORE_FAULT_MS / 2, first()?.at);
     this.emit('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
+    return newMaster;
   }
 
   private async countLostWrites(writer: Writer): Promise<number> {

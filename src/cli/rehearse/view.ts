@@ -1,45 +1,15 @@
 import { ask } from '../../redis/connection.js';
-import type { Endpoint, TlsConnectOptions } from '../../redis/endpoint.js';
+import type { Endpoint } from '../../redis/endpoint.js';
 import type { Discovery } from '../../redis/find-master.js';
 import { parseInfo } from '../../redis/info.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
+import type { RehearsalEndpoints } from './endpoints.js';
 
 /** The timeout for polling a process that may be hung. It is short, because the caller polls again. */
 const POLL_TIMEOUT_MS = 1000;
 /** The timeout for a command that is sent only once. On a busy machine, connecting alone can take over a second. */
 export const COMMAND_TIMEOUT_MS = 5000;
-
-/** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
-export interface RehearsalEndpoints {
-  readonly masterName: string;
-  /** The ACL user to authenticate as. @default - the default user */
-  readonly user?: string;
-  readonly password?: string;
-  readonly sentinelPassword?: string;
-  /** The CA bundle and client certificate. Undefined if the topology does not use TLS. */
-  readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
-  /** Returns the TLS settings for one pod. They can differ between pods while TLS is being turned on or off. */
-  tlsOf(pod: string): RehearsalEndpoints['tls'];
-  /** The name of the pod with this address or host name. */
-  podAt(host: string): string | undefined;
-  readonly redisPort: number;
-  readonly sentinelPort: number;
-  /**
-   * The port that clients use for Sentinel commands, served by the gateway sidecar. Set only with `profile: durable`.
-   * @default - clients use `sentinelPort`
-   */
-  readonly frontPort?: number;
-  readonly agentPort: number;
-  readonly servers: readonly string[];
-  readonly sentinels: readonly string[];
-  addressOf(pod: string): string;
-  /** The ACL user to authenticate as on one pod. */
-  userOf(pod: string): string | undefined;
-  /** Returns the password for one pod's server or Sentinel. Passwords can differ between pods during a rotation. */
-  passwordOf(pod: string, part: 'server' | 'sentinel'): string | undefined;
-  ready(pod: string): Promise<boolean>;
-}
 
 export type Role = 'master' | 'replica' | 'down';
 

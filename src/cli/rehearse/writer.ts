@@ -3,13 +3,8 @@ import type { Connection } from '../../redis/connection.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
 import { MasterWatch, ReconnectingConnection } from '../../redis/reconnecting-connection.js';
-import {
-  type ClientLogin,
-  COMMAND_TIMEOUT_MS,
-  discoveryOf,
-  type RehearsalEndpoints,
-  type RehearsalView,
-} from './view.js';
+import type { RehearsalEndpoints } from './endpoints.js';
+import { type ClientLogin, COMMAND_TIMEOUT_MS, discoveryOf, type RehearsalView } from './view.js';
 
 export interface WriterOptions extends ClientLogin {
   /** The number of concurrent clients. @default 4 */
@@ -75,9 +70,9 @@ export class Writer {
     private readonly view: RehearsalView,
     private readonly options: WriterOptions = {},
   ) {
-    const { writers = 4, timeoutMs = 1000, user, password, tls, keys = 'rehearsal:' } = options;
+    const { writers = 4, timeoutMs = 1000, keys = 'rehearsal:' } = options;
     this.prefix = `${keys}${process.pid}:${rounds++}`;
-    const discovery = discoveryOf(endpoints, timeoutMs, { user, password, tls });
+    const discovery = discoveryOf(endpoints, timeoutMs, options);
     this.watch = new MasterWatch(discovery);
     this.clients = Array.from({ length: writers }, (_, first) =>
       ReconnectingConnection.toMaster(discovery, this.watch, { first }),

@@ -7,9 +7,9 @@ import type {
   PodStatus,
   Volume,
 } from 'kubernetes-types/core/v1.js';
-import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
+import type { LabelSelector, ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import type { InventoryEntry } from '../../contract/inventory.js';
-import { COMPONENT, MANAGED_BY } from '../../contract/labels.js';
+import { COMPONENT, type Labels, MANAGED_BY } from '../../contract/labels.js';
 
 /** Any Kubernetes object. Unlike in `kubernetes-types`, `apiVersion`, `kind` and `metadata.name` are required. */
 export interface KubeObject {
@@ -154,4 +154,27 @@ function required(kind: string, sources: readonly (Source | undefined)[]): Refer
     if (name === undefined || (optional && !items)) return [];
     return [{ kind, name, keys: key === undefined ? (items ?? []).map((item) => item.key) : [key] }];
   });
+}
+
+/** Whether labels satisfy a label selector. An empty selector matches all labels. */
+export function matches({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}, labels: Labels = {}): boolean {
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+    matchExpressions.every(({ key, operator, values }) => {
+      const value = labels[key];
+      const isPresent =
+        value !== undefined &&
+        (operator === 'Exists' || operator === 'DoesNotExist' || values?.includes(value) === true);
+      return isPresent === (operator === 'In' || operator === 'Exists');
+    })
+  );
+}
+
+export function componentOf({ metadata }: KubeObject): string | undefined {
+  return metadata.labels?.[COMPONENT];
+}
+
+/** Returns the value of an environment variable, from the first of the containers that sets it. */
+export function variableOf(containers: readonly Container[], variable: string): string | undefined {
+  return containers.flatMap(({ env = [] }) => env).find(({ name }) => name === variable)?.value;
 }

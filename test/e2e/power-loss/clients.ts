@@ -1,4 +1,5 @@
-import { discoveryOf, type RehearsalEndpoints } from '../../../src/cli/rehearse/view.js';
+import type { RehearsalEndpoints } from '../../../src/cli/rehearse/endpoints.js';
+import { discoveryOf } from '../../../src/cli/rehearse/view.js';
 import { RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
 import { describe } from '../../../src/redis/outcome.js';
 import { MasterWatch, ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';

@@ -4,9 +4,8 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { RehearsalOptions } from '../../../src/cli/rehearse/assembly.js';
 import { FOLDER_PREFIX, processesInside, removeAbandonedRuns } from '../../../src/cli/rehearse/processes.js';
-import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal, type RehearsalOptions } from '../../../src/cli/rehearse/rehearsal.js';
 import { type Fixture, LIVES, manifest } from './fixture.js';
 
 let rehearsal: Rehearsal;

@@ -1,6 +1,5 @@
 import { App, Chart } from 'cdk8s';
-import type { RehearsalOptions } from '../../../../src/cli/rehearse/assembly.js';
-import { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
