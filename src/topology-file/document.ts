@@ -11,18 +11,21 @@ import {
   visit,
 } from 'yaml';
 import type { Path } from '../constructs/schema/read-context.js';
-import type { FilePosition } from './problem.js';
+import { type FilePosition, sortProblems, TopologyFileError } from './problem.js';
 import { explainSyntaxError, missingColon, type SyntaxMistake } from './syntax-error.js';
 
 /** A parsed YAML file. It keeps the position of every key and value, for error messages. */
 export class TopologyDocument {
-  /** The file's content. Undefined if there are syntax errors. */
-  readonly value: Record<string, unknown> | undefined;
-  readonly errors: readonly SyntaxMistake[];
+  /** The file's content. */
+  readonly value: Record<string, unknown>;
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
-  constructor(text: string) {
+  /** @throws TopologyFileError if the text is not a valid YAML mapping */
+  constructor(
+    readonly file: string,
+    text: string,
+  ) {
     // Enable merge keys (`<<: *default`). They are only part of YAML 1.1, but users expect them.
     this.document = parseDocument(text, {
       lineCounter: this.lines,
@@ -30,18 +33,17 @@ export class TopologyDocument {
       merge: true,
       keepSourceTokens: true,
     });
-    this.errors = this.findErrors(text);
-    if (this.errors.length === 0) {
-      try {
-        this.value = this.document.toJS({ maxAliasCount: MAX_ALIASES });
-      } catch (error) {
-        // toJS() throws on a merge of something other than a mapping, and on nested aliases that could expand to
-        // gigabytes.
-        const message = /merge/i.test((error as Error).message)
-          ? "'<<' must refer to a mapping or a list of mappings"
-          : `YAML aliases must not expand to more than ${MAX_ALIASES} values`;
-        this.errors = [{ offset: this.firstAlias(), message }];
-      }
+    const mistakes = this.findErrors(text);
+    if (mistakes.length > 0) throw this.errorFor(mistakes);
+    try {
+      this.value = this.document.toJS({ maxAliasCount: MAX_ALIASES });
+    } catch (error) {
+      // toJS() throws on a merge of something other than a mapping, and on nested aliases that could expand to
+      // gigabytes.
+      const message = /merge/i.test((error as Error).message)
+        ? "'<<' must refer to a mapping or a list of mappings"
+        : `YAML aliases must not expand to more than ${MAX_ALIASES} values`;
+      throw this.errorFor([{ offset: this.firstAlias(), message }]);
     }
   }
 
@@ -66,6 +68,12 @@ export class TopologyDocument {
     let node: unknown = this.document.contents;
     for (const key of path) node = findChild(node, key)?.value;
     return isScalar(node) ? node.source : undefined;
+  }
+
+  private errorFor(mistakes: readonly SyntaxMistake[]): TopologyFileError {
+    const { file } = this;
+    const problems = mistakes.map(({ offset, message }) => ({ file, position: this.position(offset), message }));
+    return new TopologyFileError(sortProblems(problems));
   }
 
   private findErrors(text: string): SyntaxMistake[] {
@@ -152,7 +160,7 @@ export class TopologyDocument {
   }
 
   /** Converts an index in the file's text to a line and a column. */
-  position(offset: number): FilePosition {
+  private position(offset: number): FilePosition {
     const { line, col } = this.lines.linePos(offset);
     return { line: Math.max(line, 1), column: Math.max(col, 1) };
   }

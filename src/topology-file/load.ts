@@ -35,7 +35,7 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   for (const file of withoutRepetitions(files)) {
     try {
       if (/\.[cm]?tsx?$/.test(file)) throw new Error(TYPESCRIPT_REFUSAL);
-      topologies.push(file === STDIN ? readStandardInput() : parseTopology(file, readTopologyText(file)));
+      topologies.push(parseTopology(labelOf(file), readTopologyText(file), { named: file !== STDIN }));
     } catch (error) {
       if (error instanceof TopologyFileError)
         problems.push(...error.problems.map((each) => ({ ...each, topology: labelOf(file) })));
@@ -72,10 +72,6 @@ export function standaloneText(file: string): string {
 /** Reads and validates one topology file. @throws TopologyFileError */
 export function loadTopology(file: string): LoadedTopology {
   return loadTopologies([file])[0] as LoadedTopology;
-}
-
-function readStandardInput(): LoadedTopology {
-  return parseTopology(labelOf(STDIN), readTopologyText(STDIN), { named: false });
 }
 
 function labelOf(file: string): string {
@@ -195,7 +191,7 @@ class LayeredTopology {
 
   private add(file: string, text: string, extendedBy: readonly string[]): void {
     const document = readDocument(file, text);
-    const { extends: extended, ...values } = document.value ?? {};
+    const { extends: extended, ...values } = document.value;
     const bases = extended === undefined ? [] : [extended].flat();
     const chain = [...extendedBy, file];
     for (const [index, base] of bases.entries()) {
@@ -228,14 +224,7 @@ function readBase(file: string, fail: (message: string) => Error): string {
 
 function readDocument(file: string, text: string): TopologyDocument {
   try {
-    const document = new TopologyDocument(text);
-    if (document.value) return document;
-    const problems = document.errors.map(({ offset, message }) => ({
-      file,
-      position: document.position(offset),
-      message,
-    }));
-    throw new TopologyFileError(sortProblems(problems));
+    return new TopologyDocument(file, text);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TopologyFileError([{ file, message: 'the brackets or lists are nested too deeply' }]);

@@ -13,36 +13,25 @@ export interface FilePosition {
   readonly column: number;
 }
 
-/** Formats a problem as `file:line:column: message`, which editors and CI tools recognize. */
-function formatProblem(problem: Problem): string {
-  return `${formatLocation(problem)}: ${problem.message}`;
-}
-
 /** Returns `file:line:column`, or only the file if there is no position. */
 export function formatLocation({ file, position }: Omit<Problem, 'message'>): string {
   return position ? `${file}:${position.line}:${position.column}` : file;
 }
 
-/** The error for invalid topology files. Its message has one line for each problem. */
+/** The error for invalid topology files. Its message has one line for each problem, as `file:line:column: message`. */
 export class TopologyFileError extends Error {
   constructor(readonly problems: readonly Problem[]) {
-    super(problems.map(formatProblem).join('\n'));
+    super(problems.map((problem) => `${formatLocation(problem)}: ${problem.message}`).join('\n'));
     this.name = 'TopologyFileError';
   }
 }
 
 export function sortProblems(problems: readonly Problem[]): Problem[] {
-  return [...problems].sort(
+  const line = ({ position }: Problem) => position?.line ?? 0;
+  const column = ({ position }: Problem) => position?.column ?? 0;
+  return problems.toSorted(
     (a, b) => compare(a.file, b.file) || line(a) - line(b) || column(a) - column(b) || compare(a.message, b.message),
   );
-}
-
-function line(problem: Problem): number {
-  return problem.position?.line ?? 0;
-}
-
-function column(problem: Problem): number {
-  return problem.position?.column ?? 0;
 }
 
 /** Compares strings by code unit, so that the order does not depend on the locale. */

@@ -137,7 +137,7 @@ test.each(WRONG.map(({ topology, message: says }) => [topology, says]))(
 );
 
 test('every known key of another chart is rejected with its hint', () => {
-  for (const { key, advice: answer } of FOREIGN_KEYS.all) {
+  for (const [key, answer] of FOREIGN_KEYS.all) {
     const path = key.split('.');
     const text = path.reduceRight((inner, name) => `{ ${name}: ${inner} }`, '1');
     const problems = faults(text).join('\n');
