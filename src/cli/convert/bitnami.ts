@@ -8,7 +8,6 @@ import {
   ifFalse,
   ifTrue,
   is,
-  milliseconds,
   names,
   not,
   plainText,
@@ -19,6 +18,7 @@ import {
 import {
   AFFINITY,
   disabledCommands,
+  FAILOVER,
   IMAGE,
   monitor,
   OWN_NAME,
@@ -37,7 +37,7 @@ import {
 import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The chart's default user and group ID. */
-const USER = [1001];
+const USER = 1001;
 
 /** The memory limit of each of Bitnami's `resourcesPreset` values. */
 const PRESETS: Readonly<Record<string, string>> = {
@@ -110,10 +110,7 @@ const SENTINEL: RuleTable = {
   enabled: ifTrue('$sentinel'),
   masterSet: text('masterName'),
   primarySet: text('masterName'),
-  quorum: count('quorum'),
-  downAfterMilliseconds: milliseconds('failover.downAfter'),
-  failoverTimeout: milliseconds('failover.failoverTimeout'),
-  parallelSyncs: count('failover.parallelSyncs'),
+  ...FAILOVER,
   usePassword: ifFalse('$sentinelAuth', 'none'),
   configuration: sentinelConf,
   configmap: sentinelConf,

@@ -129,26 +129,20 @@ function grouped(
 ): UnconvertedKeys[] {
   const groups = new Map<string, Set<string>>();
   const add = (key: string, reason: string) => groups.set(reason, (groups.get(reason) ?? new Set()).add(key));
-  const reasonOf = (key: string) => reasons.get(key);
-  for (const [key, reason] of reasons) add(inFile(source, parentOf(key, reason, leaves, reasonOf)), reason);
+  for (const [key, reason] of reasons) add(inFile(source, parentOf(key, leaves, reasons)), reason);
   for (const [key, reason] of source.others) add(key, reason);
   return [...groups].map(([reason, keys]) => ({ keys: [...keys], reason }));
 }
 
-function parentOf(
-  key: string,
-  reason: string,
-  leaves: readonly string[],
-  reasonOf: (key: string) => string | undefined,
-): string {
+function parentOf(key: string, leaves: readonly string[], reasons: ReadonlyMap<string, string>): string {
   let parent = key;
   for (let at = key.lastIndexOf('.'); at > 0; at = key.lastIndexOf('.', at - 1)) {
     const prefix = key.slice(0, at);
     const inside = leaves.filter((leaf) => leaf.startsWith(`${prefix}.`));
     const hasSameReason = (leaf: string) => {
       for (let end = leaf.length; end > prefix.length; end = leaf.lastIndexOf('.', end - 1)) {
-        const found = reasonOf(leaf.slice(0, end));
-        if (found !== undefined) return found === reason;
+        const found = reasons.get(leaf.slice(0, end));
+        if (found !== undefined) return found === reasons.get(key);
       }
       return false;
     };

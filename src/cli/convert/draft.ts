@@ -120,9 +120,10 @@ export class TopologyDraft {
     }
   }
 
-  /** Replaces the value at `keyPath`, and keeps the record of which keys of the input file produced it. */
-  change(keyPath: KeyPath, value: unknown): void {
+  /** Replaces a value that a topology would reject, and gives the reason in a comment above its top-level key. */
+  adjust(keyPath: KeyPath, value: unknown, comment: string): void {
     this.entries.set(keyPath, { value, keys: this.keysOf(keyPath) });
+    this.comments.set(keyPath.replace(/\..*/, ''), comment);
   }
 
   /**
@@ -140,11 +141,6 @@ export class TopologyDraft {
   /** Records a key of the input file as converted, without setting a value in the topology. */
   markConverted(key: string, keyPath: KeyPath = ''): void {
     this.convertedWithoutValue.set(key, keyPath);
-  }
-
-  /** Adds a comment above a top-level key of the topology file. */
-  addComment(key: string, text: string): void {
-    this.comments.set(key, text);
   }
 
   refuse(key: string, reason: string): void {

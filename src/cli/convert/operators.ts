@@ -8,7 +8,6 @@ import {
   ifFalse,
   ifTrue,
   is,
-  milliseconds,
   names,
   not,
   type RuleTable,
@@ -19,6 +18,7 @@ import {
 import {
   AFFINITY,
   CLAIM,
+  FAILOVER,
   METADATA,
   POD,
   PULL_POLICY,
@@ -31,7 +31,7 @@ import {
 import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The operators' default user and group ID. */
-const USER = [1000];
+const USER = 1000;
 
 const UNCHANGED: ConversionRule = () => undefined;
 
@@ -101,8 +101,6 @@ export const SPOTAHOME_OPERATOR: SourceFormat = {
   title: "an object of Spotahome's operator",
   table: below('RedisFailover', SPOTAHOME),
   signatureKeys: ['RedisFailover'],
-  order: [],
-  defaults: {},
   offByDefault: ['RedisFailover.spec.redis.exporter', 'RedisFailover.spec.sentinel.exporter'],
   secretKey: 'password',
   prepare(draft) {
@@ -121,10 +119,7 @@ export const SPOTAHOME_OPERATOR: SourceFormat = {
 };
 
 const SENTINEL_CONFIG: RuleTable = {
-  quorum: count('quorum'),
-  parallelSyncs: count('failover.parallelSyncs'),
-  failoverTimeout: milliseconds('failover.failoverTimeout'),
-  downAfterMilliseconds: milliseconds('failover.downAfter'),
+  ...FAILOVER,
   masterGroupName: text('masterName'),
   additionalSentinelConfig: not('not supported: the agent generates the Sentinel configuration'),
   redisReplicationName: not('not needed: the Sentinels are part of the topology'),
@@ -190,8 +185,6 @@ export const OT_OPERATOR: SourceFormat = {
     ...below('Redis', OT_SERVERS),
   },
   signatureKeys: ['RedisReplication', 'RedisSentinel', 'Redis'],
-  order: [],
-  defaults: {},
   offByDefault: ['RedisReplication', 'RedisSentinel', 'Redis'].map((kind) => `${kind}.spec.redisExporter`),
   secretKey: 'password',
   prepare(draft) {

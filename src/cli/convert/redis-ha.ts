@@ -21,7 +21,7 @@ import {
 import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The chart's default user and group ID. */
-const USER = [1000];
+const USER = 1000;
 
 const REDIS: RuleTable = {
   masterGroupName: text('masterName'),
@@ -151,7 +151,6 @@ export const REDIS_HA: SourceFormat = {
     ...['haproxy', 'hardAntiAffinity', 'persistentVolume', 'redis.masterGroupName', 'redis.config', 'redis.resources'],
     ...['sentinel.config', 'replicas', 'exporter', 'redisPassword', 'authKey', 'splitBrainDetection'],
   ],
-  order: [],
   defaults: {
     'redis.terminationGracePeriodSeconds': 60,
     'redis.disableCommands': 'FLUSHDB,FLUSHALL',

@@ -37,7 +37,7 @@ function members(draft: TopologyDraft): void {
     const configured = draft.get<number>('$separateSentinels') ?? 3;
     sentinels = configured >= 3 && configured % 2 === 1 ? configured : 3;
     draft.move('$separateSentinels', 'sentinels.separate.count', sentinels);
-    draft.addComment(
+    draft.comments.set(
       'sentinels',
       'An even number of servers needs separate Sentinel pods. With `servers: 3`, Sentinels run in the server pods.',
     );
@@ -75,11 +75,8 @@ function memory(draft: TopologyDraft): void {
   else if (draft.get('$redis.requests.memory') === undefined && draft.get('$preset')) draft.move('$preset', 'memory');
   const configured = bytesIn(draft.get('memory'));
   if (configured < MIN_MEMORY) {
-    draft.addComment(
-      'memory',
-      `Raised from ${draft.get('memory')}, which is too little for the data and the replication buffers.`,
-    );
-    draft.change('memory', sizeText(MIN_MEMORY));
+    const why = `Raised from ${draft.get('memory')}, which is too little for the data and the replication buffers.`;
+    draft.adjust('memory', sizeText(MIN_MEMORY), why);
   }
   convertMaxmemory(draft);
   const request = draft.get('$redis.requests.memory');
@@ -101,11 +98,8 @@ function convertMaxmemory(draft: TopologyDraft): void {
   const container = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
   if (maxmemory > maxmemoryBounds(container).max) {
     const enough = Math.ceil((maxmemory * 1.5) / (GIB / 4)) * (GIB / 4);
-    draft.addComment(
-      'memory',
-      `Raised to fit a maxmemory of ${sizeText(maxmemory)}, plus headroom for a full sync and a fork.`,
-    );
-    draft.change('memory', sizeText(enough));
+    const why = `Raised to fit a maxmemory of ${sizeText(maxmemory)}, plus headroom for a full sync and a fork.`;
+    draft.adjust('memory', sizeText(enough), why);
   }
   draft.move('$maxmemory', 'maxmemory', sizeText(Math.ceil(maxmemory / 1024) * 1024));
 }
@@ -133,11 +127,8 @@ function persistence(draft: TopologyDraft): void {
   const size = bytesIn(draft.get('persistence.size'));
   const memory = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
   if (size < 2 * memory) {
-    draft.addComment(
-      'persistence',
-      `The size was raised from ${draft.get('persistence.size')}, because an AOF rewrite needs a volume twice as large as \`memory\`.`,
-    );
-    draft.change('persistence.size', sizeText(2 * memory));
+    const why = `The size was raised from ${draft.get('persistence.size')}, because an AOF rewrite needs a volume twice as large as \`memory\`.`;
+    draft.adjust('persistence.size', sizeText(2 * memory), why);
   }
 }
 

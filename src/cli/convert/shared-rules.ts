@@ -101,15 +101,15 @@ const tolerations: ConversionRule = (draft, value, key) =>
 
 /**
  * Returns the conversion rules for a pod's or container's security context.
- * @param defaultIds the default user and group IDs of the chart or operator, which are not copied
+ * @param defaultId the default user and group ID of the chart or operator, which is not copied
  */
-export function securityContext(defaultIds: readonly number[]): RuleTable {
+export function securityContext(defaultId: number): RuleTable {
   const number =
     (name: string): ConversionRule =>
     (draft, value, key) => {
       const id = wholeNumber(value);
       if (id === undefined) return "the value is not a number; set 'pod: { securityContext: { … } }'";
-      if (!defaultIds.includes(id)) draft.put(`pod.securityContext.${name}`, id, key);
+      if (id !== defaultId) draft.put(`pod.securityContext.${name}`, id, key);
       return undefined;
     };
   const restrictedRule = not(RESTRICTED);
@@ -247,9 +247,6 @@ function bytesInConf(text: string): number {
 
 const isYes = (value: unknown) => value === 'yes' || value === 'true';
 
-const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0);
-const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
-
 /** The conversion rules for special redis.conf directives. Most of them map to a dedicated topology key. */
 const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   maxmemory(draft, value, key) {
@@ -276,8 +273,8 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
     draft.extend('$save', [...before, ...pairs], key);
     return undefined;
   },
-  'min-replicas-to-write': minReplicas,
-  'min-replicas-max-lag': maxLag,
+  'min-replicas-to-write': sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0),
+  'min-replicas-max-lag': sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`),
   'rename-command': (draft, value, key) => rename(draft, String(value), key),
 };
 
@@ -339,4 +336,12 @@ export const disabledCommands: ConversionRule = (draft, value, key) => {
     if (reason !== undefined) draft.refuse(`${key} (${command})`, reason);
   }
   return undefined;
+};
+
+/** The conversion rules for Sentinel settings that have the same name in most charts and operators. */
+export const FAILOVER: RuleTable = {
+  quorum: count('quorum'),
+  downAfterMilliseconds: milliseconds('failover.downAfter'),
+  failoverTimeout: milliseconds('failover.failoverTimeout'),
+  parallelSyncs: count('failover.parallelSyncs'),
 };

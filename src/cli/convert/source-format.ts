@@ -23,12 +23,12 @@ export interface SourceFormat {
    * The top-level keys to convert first, in order of precedence. If two sections set the same value, the earlier one
    * wins, so start with the section that the chart itself prefers.
    */
-  readonly order: readonly string[];
+  readonly order?: readonly string[];
   /**
    * The chart's default values by key. An input value that equals the chart's default is not converted, because the
    * user probably did not choose it. Users often start from a copy of the chart's whole values file.
    */
-  readonly defaults: Readonly<Record<string, unknown>>;
+  readonly defaults?: Readonly<Record<string, unknown>>;
   /** The sections that have no effect unless their `enabled` key is true. */
   readonly offByDefault: readonly string[];
   /** Whether Sentinel is optional in the chart, and must be enabled in its values. @default false */
@@ -101,9 +101,10 @@ const CHART_DEFAULT = "unchanged from the chart's default, so not converted; the
  */
 export function walk(values: Readonly<Record<string, unknown>>, format: SourceFormat, draft: TopologyDraft): string[] {
   const leaves: string[] = [];
-  const parents = parentPaths(Object.keys(format.table));
+  const { defaults = {}, order = [] } = format;
+  const hasRulesBelow = (key: string) => Object.keys(format.table).some((path) => path.startsWith(`${key}.`));
   const isDefault = (value: unknown, key: string) =>
-    Object.hasOwn(format.defaults, key) && String(format.defaults[key]) === String(value);
+    Object.hasOwn(defaults, key) && String(defaults[key]) === String(value);
   const convert = (rule: SourceFormat['table'][string], value: unknown, key: string) => {
     leaves.push(...leavesOf(value, key));
     let chosen = value;
@@ -130,7 +131,7 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
       leaves.push(key);
     } else if (isOn && rule !== undefined) {
       convert(rule, value, key);
-    } else if (!isMapping(value) || (isOn && !parents.has(key) && path.length > 0)) {
+    } else if (!isMapping(value) || (isOn && !hasRulesBelow(key) && path.length > 0)) {
       draft.refuse(key, off ?? unknownKeyReason(path, format));
       leaves.push(...leavesOf(value, key));
     } else {
@@ -139,7 +140,7 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
   };
   const visitEntries = (value: Readonly<Record<string, unknown>>, path: readonly string[], off?: string) => {
     const switched = off ?? disabledReason(value, path.join('.'), format);
-    for (const [name, one] of inOrder(value, path.length === 0 ? format.order : [])) {
+    for (const [name, one] of inOrder(value, path.length === 0 ? order : [])) {
       // The keys of a disabled section are not converted, except for the `enabled` key itself.
       visit(one, [...path, name], name === 'enabled' ? off : switched);
     }
@@ -170,15 +171,6 @@ function disabledReason(
   const isOff = enabled === false || enabled === 'false';
   if (!isOff && !(enabled === undefined && offByDefault.includes(key))) return undefined;
   return `\`${key}.enabled\` is ${isOff ? 'false' : 'not true'}, so the key had no effect`;
-}
-
-/** Returns all proper prefixes of the dotted paths. For example, `a.b.c` gives `a` and `a.b`. */
-function parentPaths(paths: readonly string[]): Set<string> {
-  const parts = new Set<string>();
-  for (const path of paths) {
-    for (let at = path.indexOf('.'); at >= 0; at = path.indexOf('.', at + 1)) parts.add(path.slice(0, at));
-  }
-  return parts;
 }
 
 function unknownKeyReason(path: readonly string[], { table }: SourceFormat): string {

@@ -157,12 +157,7 @@ function valuesIn(spec: Values): Values | undefined {
   return undefined;
 }
 
-interface Candidate {
-  readonly format: SourceFormat;
-  readonly values: Values;
-  readonly below: string;
-  readonly score: number;
-}
+type Candidate = Pick<SourceFile, 'format' | 'values' | 'below'> & { readonly score: number };
 
 function fromValues(objects: readonly Values[], from?: string): SourceFile {
   const [top = {}] = objects;
@@ -181,13 +176,8 @@ function fromValues(objects: readonly Values[], from?: string): SourceFile {
       others.set(key, 'this key belongs to the parent chart, not to Redis');
   }
   const { fullnameOverride } = best.values;
-  return {
-    format: best.format,
-    values: best.values,
-    below: best.below,
-    release: typeof fullnameOverride === 'string' && fullnameOverride !== '' ? fullnameOverride : undefined,
-    others,
-  };
+  const release = typeof fullnameOverride === 'string' && fullnameOverride !== '' ? fullnameOverride : undefined;
+  return { ...best, release, others };
 }
 
 /** Finds the values of a subchart, under a first- or second-level key whose name contains `redis` or `valkey`. */

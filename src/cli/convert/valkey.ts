@@ -7,7 +7,6 @@ import {
   count,
   ifTrue,
   is,
-  milliseconds,
   names,
   not,
   plainText,
@@ -20,6 +19,7 @@ import {
 } from './rules.js';
 import {
   AFFINITY,
+  FAILOVER,
   IMAGE,
   monitor,
   OWN_NAME,
@@ -36,7 +36,7 @@ import {
 import { memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The chart's default user and group ID. */
-const USER = [1000];
+const USER = 1000;
 
 /**
  * Converts the `default` user in `auth.aclUsers`. Other users are reported as not converted, because introducing ACL
@@ -68,10 +68,7 @@ const SENTINEL: RuleTable = {
   enabled: ifTrue('$sentinel'),
   replicas: count('$separateSentinels'),
   masterSet: text('masterName'),
-  quorum: count('quorum'),
-  downAfterMilliseconds: milliseconds('failover.downAfter'),
-  failoverTimeout: milliseconds('failover.failoverTimeout'),
-  parallelSyncs: count('failover.parallelSyncs'),
+  ...FAILOVER,
   extraConfig: sentinelConf,
   'auth.enabled': sets('$sentinelAuth', (value) => (String(value) === 'false' ? 'none' : 'password')),
   persistence: not("not needed: the Sentinels keep their state on the servers' volumes"),
@@ -181,7 +178,6 @@ export const VALKEY: SourceFormat = {
     ...['replica.enabled', 'replica.replicas', 'auth.aclUsers', 'auth.aclConfig', 'auth.usersExistingSecret'],
     ...['dataStorage', 'valkeyConfig', 'valkeyLogLevel', 'sentinel.replicas', 'extraConfig'],
   ],
-  order: [],
   defaults: { valkeyLogLevel: 'notice' },
   offByDefault: ['auth', 'replica', 'sentinel', 'tls', 'persistence', 'dataStorage', 'metrics'],
   sentinelsAreOptional: true,
