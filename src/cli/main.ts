@@ -39,14 +39,9 @@ function throwUnlessHelp(error: unknown): void {
 
 function explain(error: unknown): string {
   if (error instanceof UsageError) return `${error.message}\nTry: ${PROGRAM} help`;
+  const problemText = (problem: Problem) => `${colored('bold', `${formatLocation(problem)}:`, 2)} ${problem.message}`;
   if (error instanceof TopologyFileError) return error.problems.map(problemText).join('\n');
   return `${colored('red', 'error:', 2)} ${error instanceof Error ? error.message : String(error)}`;
-}
-
-/** Formats a validation error, with its location in bold. */
-function problemText(problem: Problem): string {
-  const place = `${formatLocation(problem)}:`;
-  return `${colored('bold', place, 2)} ${problem.message}`;
 }
 
 function asData(error: unknown) {

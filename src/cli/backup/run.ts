@@ -2,14 +2,13 @@ import type { backupCommand } from '../commands/recovery.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
 import { printResult, withProgress } from '../shared/terminal.js';
 
 export async function run(operand: string, options: OptionsOf<typeof backupCommand>): Promise<void> {
   const { name, kubectl } = targetOf(operand, options);
   const result = await interruptible((signal) =>
-    withProgress(options.json, (report) => new BackupJobs(name, new Kubectl(kubectl), signal, report).backUp()),
+    withProgress(options.json, (report) => new BackupJobs(name, kubectl, signal, report).backUp()),
   );
   printResult(options.json, result, result.message);
 }

@@ -5,7 +5,6 @@ import { runningId } from '../shared/agents.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl } from '../shared/kubectl.js';
 import { ageText } from '../shared/phrases.js';
 import { targetOf } from '../shared/target.js';
 import { printResult, withProgress } from '../shared/terminal.js';
@@ -13,13 +12,10 @@ import { observeMembers } from '../status/observe.js';
 
 export async function run(operand: string, options: OptionsOf<typeof backupsCommand>): Promise<void> {
   const { json } = options;
-  const target = targetOf(operand, options);
-  const kubectl = new Kubectl(target.kubectl);
+  const { name, kubectl } = targetOf(operand, options);
   await interruptible(async (signal) => {
-    const catalog = await withProgress(json, (report) =>
-      new BackupJobs(target.name, kubectl, signal, report).catalog(),
-    );
-    const running = runningId((await observeMembers(target.name, kubectl, signal)).pods);
+    const catalog = await withProgress(json, (report) => new BackupJobs(name, kubectl, signal, report).catalog());
+    const running = runningId((await observeMembers(name, kubectl, signal)).pods);
     signal.throwIfAborted();
     printResult(json, { ...catalog, running }, catalogText(catalog, running, Date.now()));
   });

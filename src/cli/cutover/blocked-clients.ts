@@ -1,11 +1,10 @@
 import { BlockList, isIPv6 } from 'node:net';
-import type { LabelSelector } from 'kubernetes-types/meta/v1.js';
 import type { NetworkPolicyPeer, NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
-import { COMPONENT, clientLabels, type Labels, selector } from '../../contract/labels.js';
+import { COMPONENT, clientLabels, selector } from '../../contract/labels.js';
 import { REDIS_PORT } from '../../contract/ports.js';
 import type { MoverPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
-import type { KubeObject, Pod, Resource } from '../shared/kubernetes.js';
+import { type KubeObject, matches, type Pod, type Resource } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
 
 export interface ClientCheck {
@@ -91,19 +90,6 @@ function admits(
     ? matches(namespaceSelector, { ...namespaceLabels, 'kubernetes.io/metadata.name': namespace })
     : namespace === topologyNamespace;
   return isInNamespace && matches(podSelector, labels);
-}
-
-function matches({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}, labels: Labels = {}): boolean {
-  return (
-    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every(({ key, operator, values }) => {
-      const value = labels[key];
-      const isPresent =
-        value !== undefined &&
-        (operator === 'Exists' || operator === 'DoesNotExist' || values?.includes(value) === true);
-      return isPresent === (operator === 'In' || operator === 'Exists');
-    })
-  );
 }
 
 function ipsOf({ status }: Pod): string[] {

@@ -9,7 +9,7 @@ import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
 import { MoverPod } from '../shared/feeder-pod.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl } from '../shared/kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
 import { withSteps } from '../shared/terminal.js';
 import { checkClients } from './blocked-clients.js';
@@ -35,9 +35,8 @@ export async function run(operand: string, options: OptionsOf<typeof cutoverComm
   if (options.skipDump && !options.discard) throw new UsageError('--skip-dump needs --discard');
   if (!options.check) requireConfirmable(options);
   const request: CutoverRequest = { to: back ? 'source' : 'target', writersStopped, force };
-  const target = targetOf(operand, options);
-  const kubectl = new Kubectl(target.kubectl);
-  const mover = await MoverPod.find(kubectl, target.name);
+  const { name, kubectl } = targetOf(operand, options);
+  const mover = await MoverPod.find(kubectl, name);
   await withSteps(options.json, (report) => new Cutover(kubectl, mover, { ...options, request, report }).run());
 }
 

@@ -3,6 +3,7 @@ import type { KeyScan, KeySize, ServerEvidence, SlowCommand } from '../../contra
 import { bytesText, memoryText, percentText, ratesOf } from '../../contract/workload.js';
 import { numberIn, pairsIn } from '../../redis/info.js';
 import { workloadIn } from '../../redis/workload.js';
+import { groupBy } from '../shared/collections.js';
 import type { Evaluation, Finding } from '../status/evaluation.js';
 import { type MeasuredPod, RECENT_SECONDS } from './measure.js';
 
@@ -89,7 +90,7 @@ export function causesOf({ findings, master }: Evaluation, pods: readonly Measur
   ];
   // Replicas repeat the master's writes, so they often show the same cause. The master's finding is enough.
   const keyOf = ({ cause, message }: Cause) => (['Status', 'Denied', 'HugeKey'].includes(cause) ? message : cause);
-  return all.filter((one, index) => all.findIndex((other) => keyOf(other) === keyOf(one)) === index);
+  return groupBy(all, keyOf).map(([first]) => first);
 }
 
 type Measurements = ReturnType<typeof measurementsOf>;
@@ -181,9 +182,7 @@ function blockingCommand({ pod, commands, slowLog, seconds }: Measurements): Cau
 
 function pastSlowCommand({ pod, slowLog }: Measurements): Cause[] {
   const totalMs = (entries: readonly SlowCommand[]) => entries.reduce((sum, { ms }) => sum + ms, 0);
-  const [entries = []] = [...new Set(slowLog.map(({ command }) => command))]
-    .map((name) => slowLog.filter(({ command }) => command === name))
-    .sort((a, b) => totalMs(b) - totalMs(a));
+  const [entries = []] = groupBy(slowLog, ({ command }) => command).sort((a, b) => totalMs(b) - totalMs(a));
   const [first] = entries;
   if (!first || totalMs(entries) < SLOW_LOG_TOTAL_MS) return [];
   const message = `${first.command.toUpperCase()} has blocked the server of ${pod} for ${(totalMs(entries) / 1000).toFixed(1)} s in the last ${RECENT_SECONDS / 60} minutes.`;

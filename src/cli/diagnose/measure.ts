@@ -2,7 +2,8 @@ import { EVENT_WINDOW_SECONDS } from '../../contract/conditions.js';
 import { EVIDENCE_WINDOW_MS, type PodEvidence, type UnreadOutput } from '../../contract/evidence.js';
 import { clientsIn, unreadOutputOf } from '../../redis/client-list.js';
 import { runInAgent } from '../shared/agents.js';
-import { inParallel, type Kubectl, type RunOptions } from '../shared/kubectl.js';
+import { inParallel } from '../shared/collections.js';
+import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { containersOf } from '../shared/kubernetes.js';
 import type { Evaluation } from '../status/evaluation.js';
 import type { Observation, ObservedPod } from '../status/observation.js';
@@ -67,14 +68,8 @@ export function measure(
 
   const measurePod = async (pod: ObservedPod): Promise<MeasuredPod> => {
     const ms = pod.name === scanned ? scanMs : 0;
-    const collect = runInAgent<PodEvidence>(
-      kubectl,
-      pod.name,
-      ['diagnose', String(ms)],
-      options.timeout + ms,
-      undefined,
-      signal,
-    );
+    const longer = { signal, timeout: options.timeout + ms };
+    const collect = runInAgent<PodEvidence>(kubectl, pod.name, ['diagnose', String(ms)], longer);
     const [evidence, throttling, dropped] = await Promise.all([
       collect.catch(({ message }: Error) => ({ problem: message.replace(`${pod.name}: `, ''), denials: [] })),
       throttlingOf(pod.name),

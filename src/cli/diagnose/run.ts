@@ -6,7 +6,7 @@ import { bytesText, percentText } from '../../contract/workload.js';
 import type { diagnoseCommand } from '../commands/operations.js';
 import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl, type RunOptions } from '../shared/kubectl.js';
+import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { colored, print, printError, printJson } from '../shared/terminal.js';
 import { evaluate } from '../status/evaluate.js';
@@ -32,9 +32,9 @@ async function diagnose(target: Target, options: DiagnoseOptions, signal: AbortS
   if (bundle !== undefined && (existsSync(bundle) || !existsSync(dirname(bundle)))) {
     throw new UsageError(`--bundle must name a new file in an existing folder, got '${bundle}'.`);
   }
-  const kubectl = new Kubectl(target.kubectl);
+  const { kubectl } = target;
   const requests = { signal, timeout };
-  const observation = await observe(target, kubectl, requests);
+  const observation = await observe(target, requests);
   const status = evaluate(observation);
   const measured = await measure(observation, status, kubectl, { ...requests, scanMs });
   const findings = await withPodNames(causesOf(status, measured), kubectl, requests);

@@ -2,9 +2,8 @@ import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { INSTANCE, topologyOf } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { containersOf, podSpecsIn } from '../shared/kubernetes.js';
+import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import { textOf } from './normalize.js';
 import type { TopologyManifest } from './topology-manifest.js';
@@ -90,12 +89,10 @@ export const CLIENTS: readonly DiffRule[] = [
       area: 'clients',
       field: 'Service spec.type',
       read: (topology) => {
-        const found = topology.find('Service', objectNames(topology.name)[service]);
+        const found = topology.find('Service', topology.names[service]);
         return found && String((found.spec as ServiceSpec).type ?? 'ClusterIP');
       },
-      describe: ifBoth(
-        (to, from, { after }) => `The Service ${objectNames(after.name)[service]} is a ${to} instead of a ${from}`,
-      ),
+      describe: ifBoth((to, from, { after }) => `The Service ${after.names[service]} is a ${to} instead of a ${from}`),
     }),
   ),
   {
@@ -118,21 +115,13 @@ export const CLIENTS: readonly DiffRule[] = [
 ];
 
 /** Creates a `diff` rule that compares one variable in the ConfigMap of client connection settings. */
-function variableRule(
-  name: string,
-  describe: (to: string | undefined, from: string | undefined) => string | undefined,
-): DiffRule {
-  return {
-    area: 'clients',
-    field: `ConfigMap ${name}`,
-    read: (topology) => topology.clientVariable(name),
-    describe,
-  };
+function variableRule(name: string, describe: DiffRule['describe']): DiffRule {
+  return { area: 'clients', field: `ConfigMap ${name}`, read: (topology) => topology.clientVariable(name), describe };
 }
 
 /** Returns the peers that the NetworkPolicy admits, as text for comparison. The topology's own pods are left out. */
 function admittedPeers(topology: TopologyManifest): string | undefined {
-  const policy = topology.find('NetworkPolicy', objectNames(topology.name).networkPolicy);
+  const policy = topology.find('NetworkPolicy', topology.names.networkPolicy);
   const rules = (policy?.spec as NetworkPolicySpec | undefined)?.ingress;
   const others = rules?.map(
     ({ from }) => from?.filter(({ podSelector }) => !podSelector?.matchLabels?.[INSTANCE]) ?? 'all',
@@ -142,10 +131,7 @@ function admittedPeers(topology: TopologyManifest): string | undefined {
 
 function externalAddress(topology: TopologyManifest): string | undefined {
   const pod = (topology.workload('sentinel') ?? topology.workload('server'))?.spec.template.spec;
-  const env = containersOf(pod).flatMap((container) => container.env ?? []);
-  const [host, port] = ['EXTERNAL_HOST', 'EXTERNAL_FIRST_PORT'].map(
-    (key) => env.find(({ name }) => name === key)?.value,
-  );
+  const [host, port] = ['EXTERNAL_HOST', 'EXTERNAL_FIRST_PORT'].map((name) => variableOf(containersOf(pod), name));
   return host && `${host}:${port}`;
 }
 
@@ -155,8 +141,7 @@ function passwordLocation(topology: TopologyManifest): string | undefined {
 }
 
 function serverPasswordLocation(topology: TopologyManifest): string | undefined {
-  const volumes = topology.workload('server')?.spec.template.spec.volumes;
-  const secret = volumes?.find(({ name }) => name === VOLUMES.auth)?.secret;
+  const secret = topology.pod?.volumes?.find(({ name }) => name === VOLUMES.auth)?.secret;
   return secret && `the key \`${secret.items?.[0]?.key}\` of the Secret ${secret.secretName}`;
 }
 

@@ -10,7 +10,7 @@ import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact } fro
 import { GUARANTEES } from './guarantees.js';
 import { textOf } from './normalize.js';
 import { PODS, podTemplateOf } from './pods.js';
-import { DATA_SOURCES, NEW_TOPOLOGY_ONLY, TOPOLOGY } from './topology.js';
+import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
 import { COST, immutableFieldFindings, VOLUMES } from './volumes.js';
 
@@ -51,28 +51,13 @@ export interface TopologyPair {
   readonly place?: KubectlProps;
 }
 
-/** All rules that `diff` uses to describe a change. Immutable Kubernetes fields are checked in immutable.ts. */
-export const RULES: readonly DiffRule[] = [
-  ...TOPOLOGY,
-  ...DATA_SOURCES,
-  ...NEW_TOPOLOGY_ONLY,
-  ...PODS,
-  ...VOLUMES,
-  ...GUARANTEES,
-  ...CLIENTS,
-  ...COST,
-];
+/** All rules that `diff` uses to describe a change. Immutable Kubernetes fields are checked in volumes.ts. */
+export const RULES: readonly DiffRule[] = [...TOPOLOGY, ...PODS, ...VOLUMES, ...GUARANTEES, ...CLIENTS, ...COST];
 const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
-export function compare({
-  topology,
-  before = [],
-  after = [],
-  operand,
-  isLive = false,
-  place,
-}: TopologyPair): Comparison {
+export function compare(pair: TopologyPair): Comparison {
+  const { topology, before = [], after = [], operand, isLive = false, place } = pair;
   const name = posix.basename(topology);
   const sides = {
     before: new TopologyManifest(name, before),

@@ -59,7 +59,7 @@ export const GUARANTEES: readonly DiffRule[] = [
   rule(
     'StatefulSet spec.template.spec.affinity',
     (topology) => {
-      const { podAntiAffinity } = topology.workload('server')?.spec.template.spec.affinity ?? {};
+      const { podAntiAffinity } = topology.pod?.affinity ?? {};
       return podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ? 'required' : 'preferred';
     },
     (to) =>

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { alignRow } from '../../contract/table.js';
+import { groupBy } from '../shared/collections.js';
 import { asInvoked } from '../shared/kubectl.js';
 import { colored, WIDTH, wrapped } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';
@@ -95,19 +96,12 @@ export interface Group extends Comparison {
 
 /** Merges the comparisons that differ only in the topology's name, file and namespace. */
 export function grouped(all: readonly Comparison[]): Group[] {
-  const byChange = new Map<string, Comparison[]>();
-  for (const comparison of all) {
-    const key = JSON.stringify(withPlaceholders(comparison));
-    byChange.set(key, [...(byChange.get(key) ?? []), comparison]);
-  }
-  const ids = all.map(({ topology }) => topology);
-  return [...byChange].flatMap(([key, same]): Group[] => {
+  const groups = groupBy(all, (comparison) => JSON.stringify(withPlaceholders(comparison)));
+  const idsOf = (comparisons: readonly Comparison[]) => comparisons.map(({ topology }) => topology);
+  return groups.flatMap((same): Group[] => {
     if (same.length < MIN_GROUP_SIZE) return same;
-    const members = membersText(
-      same.map(({ topology }) => topology),
-      ids,
-    );
-    return [{ ...JSON.parse(key), topology: `${same.length} topologies`, members }];
+    const members = membersText(idsOf(same), idsOf(all));
+    return [{ ...withPlaceholders(same[0]), topology: `${same.length} topologies`, members }];
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Container } from 'kubernetes-types/core/v1.js';
+import type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, topologyOf } from '../../contract/labels.js';
 import { type Names, objectNames } from '../../contract/names.js';
@@ -17,7 +17,7 @@ import {
  * a cluster.
  */
 export class TopologyManifest {
-  private readonly names: Names;
+  readonly names: Names;
 
   constructor(
     readonly name: string,
@@ -41,8 +41,13 @@ export class TopologyManifest {
     return this.workloads.find(({ metadata }) => metadata.labels?.[COMPONENT] === component);
   }
 
+  /** The pod spec of the servers. */
+  get pod(): PodSpec | undefined {
+    return this.workload('server')?.spec.template.spec;
+  }
+
   container(name: string): Container | undefined {
-    return containersOf(this.workload('server')?.spec.template.spec).find((container) => container.name === name);
+    return containersOf(this.pod).find((container) => container.name === name);
   }
 
   /** The value of one of the agent's environment variables. */
@@ -56,11 +61,8 @@ export class TopologyManifest {
    * mount are read, because the cluster may still have ConfigMaps from earlier deployments.
    */
   configuration(file: string): readonly string[] {
-    const volumes = this.workload('server')?.spec.template.spec.volumes ?? [];
-    const mounted = volumes.flatMap(configMapsIn).flatMap(({ name }) => name ?? []);
-    const texts = mounted.flatMap(
-      (name) => (this.find('ConfigMap', name)?.data as Record<string, string> | undefined)?.[file] ?? [],
-    );
+    const mounted = (this.pod?.volumes ?? []).flatMap(configMapsIn);
+    const texts = mounted.flatMap(({ name = '' }) => this.configMapValue(name, file) ?? []);
     return texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
   }
 
@@ -72,7 +74,11 @@ export class TopologyManifest {
 
   /** Returns the value of a variable in the ConfigMap of client connection settings. */
   clientVariable(name: string): string | undefined {
-    return (this.find('ConfigMap', this.names.client)?.data as Record<string, string> | undefined)?.[name];
+    return this.configMapValue(this.names.client, name);
+  }
+
+  private configMapValue(name: string, key: string): string | undefined {
+    return (this.find('ConfigMap', name)?.data as Record<string, string> | undefined)?.[key];
   }
 
   get servers(): number {

@@ -1,9 +1,8 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
-import { objectNames } from '../../contract/names.js';
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import type { Workload } from '../shared/kubernetes.js';
+import { variableOf, type Workload } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
 import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
@@ -15,7 +14,7 @@ const FIRST_INCOMPATIBLE_REDIS = '7.4';
 const MIGRATE = 'See docs/migration.md#migrate-to-another-topology';
 
 /** The `diff` rules for changes to the whole topology, such as its namespace, its engine or TLS. */
-export const TOPOLOGY: readonly DiffRule[] = [
+const SETTINGS: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'metadata.namespace',
@@ -153,7 +152,7 @@ const LOADS_NOTHING: RuleFinding = {
  * The `diff` rules for the keys that connect a topology to another copy of its data. The manifests do not show which
  * side accepts writes, so the removal of such a key is always reported as dangerous.
  */
-export const DATA_SOURCES: readonly DiffRule[] = [
+const DATA_SOURCES: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'agent STANDBY',
@@ -201,8 +200,7 @@ function keyRule(
 }
 
 function moverDirection(topology: TopologyManifest): string | undefined {
-  const [mover] = topology.workload('mover')?.spec.template.spec.containers ?? [];
-  return mover?.env?.find(({ name }) => name === 'DIRECTION')?.value;
+  return variableOf(topology.workload('mover')?.spec.template.spec.containers ?? [], 'DIRECTION');
 }
 
 /** Whether the servers wait for data that neither a mover nor another site provides. Jobs are not read from a cluster. */
@@ -211,13 +209,13 @@ function isRestored(topology: TopologyManifest): boolean {
 }
 
 /** The `diff` rules for changes that Kubernetes accepts, but that work as intended only on a new topology. */
-export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
+const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'topology',
     field: `Job FOLDER, ${SELECTOR_VARIABLE}`,
     read(topology) {
       const [job] = jobsWith(topology, SELECTOR_VARIABLE);
-      return job && `${variableOf(job, 'FOLDER')} ${variableOf(job, SELECTOR_VARIABLE)}`;
+      return job && `${variableOf([job], 'FOLDER')} ${variableOf([job], SELECTOR_VARIABLE)}`;
     },
     describe: ifBoth(() => ({
       kind: 'danger',
@@ -229,7 +227,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'Job PASSWORD_LENGTH',
-    read: (topology) => variableOf(passwordJobOf(topology), 'PASSWORD_LENGTH'),
+    read: (topology) => variableOf(passwordJobsOf(topology), 'PASSWORD_LENGTH'),
     describe: ifBoth((to) => ({
       kind: 'danger',
       message: `The password is generated only once, so the new length of ${to} characters has no effect`,
@@ -241,10 +239,10 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     field: 'Job SECRET_KEY',
     read: (topology) => userKeysOf(topology).join(' '),
     describe(_, __, { before, after }) {
-      const { secret } = objectNames(after.name);
-      const existed = volumesOf(before).some((volume) => volume.secret?.secretName === secret);
+      const { secret } = after.names;
+      const existed = (before.pod?.volumes ?? []).some((volume) => volume.secret?.secretName === secret);
       const added = userKeysOf(after).filter((key) => !userKeysOf(before).includes(key));
-      if (!passwordJobOf(after) || !existed || added.length === 0) return;
+      if (passwordJobsOf(after).length === 0 || !existed || added.length === 0) return;
       return {
         kind: 'danger',
         message: `The Secret ${secret} is generated only once, so it gets no password for ${listed(added)}`,
@@ -258,11 +256,11 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'volumes',
     field: 'StatefulSet spec.template.spec.securityContext.runAsUser',
-    read: (topology) => securityContextOf(topology)?.runAsUser?.toString(),
+    read: (topology) => topology.pod?.securityContext?.runAsUser?.toString(),
     describe(to, from, { before, after }) {
       const hasVolumes = after.setting('PERSISTENT') !== 'no';
       // The kubelet updates the group permissions of existing files only if `fsGroup` changes.
-      const keepsGroup = securityContextOf(before)?.fsGroup === securityContextOf(after)?.fsGroup;
+      const keepsGroup = before.pod?.securityContext?.fsGroup === after.pod?.securityContext?.fsGroup;
       if (!to || !from || !hasVolumes || !keepsGroup) return;
       return {
         kind: 'danger',
@@ -288,36 +286,25 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   },
 ];
 
+export const TOPOLOGY = [...SETTINGS, ...DATA_SOURCES, ...NEW_TOPOLOGY_ONLY];
+
 /** Returns the Job containers that set the environment variable `variable`. Init containers are left out. */
 function jobsWith({ objects }: TopologyManifest, variable: string): Container[] {
   return (objects.filter(({ kind }) => kind === 'Job') as Workload[])
     .flatMap(({ spec }) => spec.template?.spec?.containers ?? [])
-    .filter((container) => variableOf(container, variable) !== undefined);
+    .filter((container) => variableOf([container], variable) !== undefined);
 }
 
-function variableOf(container: Container | undefined, name: string): string | undefined {
-  return container?.env?.find((variable) => variable.name === name)?.value;
-}
-
-function passwordJobOf(topology: TopologyManifest): Container | undefined {
-  const { secret } = objectNames(topology.name);
-  return jobsWith(topology, 'SECRET_NAME').find((job) => variableOf(job, 'SECRET_NAME') === secret);
+function passwordJobsOf(topology: TopologyManifest): Container[] {
+  return jobsWith(topology, 'SECRET_NAME').filter((job) => variableOf([job], 'SECRET_NAME') === topology.names.secret);
 }
 
 /** Returns the keys of the topology's own Secret that hold the passwords of ACL users. */
 function userKeysOf(topology: TopologyManifest): string[] {
-  return volumesOf(topology)
+  return (topology.pod?.volumes ?? [])
     .flatMap(({ projected }) => projected?.sources ?? [])
-    .flatMap(({ secret }) => (secret?.name === objectNames(topology.name).secret ? (secret?.items ?? []) : []))
+    .flatMap(({ secret }) => (secret?.name === topology.names.secret ? (secret?.items ?? []) : []))
     .map(({ key }) => key);
-}
-
-function volumesOf(topology: TopologyManifest) {
-  return topology.workload('server')?.spec.template.spec.volumes ?? [];
-}
-
-function securityContextOf(topology: TopologyManifest) {
-  return topology.workload('server')?.spec.template.spec.securityContext;
 }
 
 function modulesOf(topology: TopologyManifest): string[] {

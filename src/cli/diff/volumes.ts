@@ -90,11 +90,7 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function persistenceChange(
-  hasVolume: boolean,
-  component: VolumeOwner,
-  { after, id }: DiffSides,
-): Omit<DiffFinding, 'area' | 'field'> {
+function persistenceChange(hasVolume: boolean, component: VolumeOwner, { after, id }: DiffSides): RuleFinding {
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
   const apply = `kubectl apply -f dist/${id}`;

@@ -4,7 +4,6 @@ import { summarizeSite } from '../promote/run.js';
 import type { OptionsOf } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
 import { BridgePod, progressTo } from '../shared/feeder-pod.js';
-import { Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
 import { withSteps } from '../shared/terminal.js';
 
@@ -12,7 +11,7 @@ export async function run(operand: string, options: OptionsOf<typeof followComma
   const { json, yes, skipDump = false } = options;
   requireConfirmable(options);
   const { name, kubectl } = targetOf(operand, options);
-  const bridge = new BridgePod(new Kubectl(kubectl), name);
+  const bridge = new BridgePod(kubectl, name);
   const description = await bridge.describe();
   const { site, peer } = await bridge.status();
   const replacement = { kept: summarizeSite('the other site', peer), destroyed: summarizeSite(description, site) };

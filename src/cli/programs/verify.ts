@@ -5,7 +5,7 @@ import { CONFIG_DIR, PROGRAM_DIR } from '../../contract/paths.js';
 import { INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
 import type { verifyProgramsCommand } from '../commands/operations.js';
 import { EXIT, type OptionsOf } from '../shared/command.js';
-import { Kubectl } from '../shared/kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import { configMapsIn, containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { print, printJson } from '../shared/terminal.js';
@@ -44,8 +44,7 @@ export async function run(operand: string, options: OptionsOf<typeof verifyProgr
  * that new pods of its workloads would mount.
  * @throws Error if the topology does not exist
  */
-async function checkPrograms({ name, kubectl: kubectlProps }: Target): Promise<ProgramCheck[]> {
-  const kubectl = new Kubectl(kubectlProps);
+async function checkPrograms({ name, kubectl }: Target): Promise<ProgramCheck[]> {
   const objects = await kubectl.listTopology('pods,statefulsets,deployments,cronjobs', name);
   if (!objects.some(({ kind }) => kind === 'StatefulSet')) {
     throw new Error(`The topology '${name}' does not exist in this namespace. Choose another one with --namespace.`);

@@ -25,7 +25,7 @@ export async function run(operand: string, options: OptionsOf<typeof promoteComm
   }
   requireConfirmable(options);
   const { name, kubectl } = targetOf(operand, options);
-  const bridge = new BridgePod(new Kubectl(kubectl), name);
+  const bridge = new BridgePod(kubectl, name);
   await withSteps(options.json, async (report) => {
     const announce = async (change: string) => {
       report(change);

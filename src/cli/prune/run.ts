@@ -4,7 +4,6 @@ import { objectNames } from '../../contract/names.js';
 import type { pruneCommand } from '../commands/operations.js';
 import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';
-import { Kubectl } from '../shared/kubectl.js';
 import {
   findObject,
   isRolledOut,
@@ -33,8 +32,7 @@ export async function run(operand: string, options: OptionsOf<typeof pruneComman
  * Deletes the ConfigMaps and Jobs of a topology's earlier revisions, and returns their names.
  * @throws Error if the topology does not exist, or is being updated
  */
-async function pruneInCluster({ name, kubectl: place }: Target, isDryRun: boolean) {
-  const kubectl = new Kubectl(place);
+async function pruneInCluster({ name, kubectl }: Target, isDryRun: boolean) {
   // The candidates are listed first, so that none is newer than the StatefulSet that decides whether it is current.
   const candidates = await kubectl.listTopology('configmaps,jobs', name);
   const users = await kubectl.list('statefulsets,deployments,cronjobs,jobs,pods', {});

@@ -57,14 +57,16 @@ Then apply the new manifests.`;
 
 async function resize(topology: string, objects: readonly KubeObject[], options: ResizeOptions): Promise<ResizeResult> {
   const { dryRun: isDryRun, yes: isConfirmed, newVolumes, signal, line, context } = options;
-  const place = { namespace: namespaceOf(objects, options.namespace), context };
-  const kubectl = new Kubectl(place);
+  const kubectl = new Kubectl({ namespace: namespaceOf(objects, options.namespace), context });
   const wanted = (objects as readonly Workload[]).filter(
     (object) => object.kind === 'StatefulSet' && claimsOf(object).size > 0,
   );
   if (wanted.length === 0)
     throw new Error(`The servers of '${topology}' have no volumes, so there is nothing to resize.`);
-  const { sets, claims } = await observe(topology, kubectl, signal);
+  const listing = { signal, flags: ['--show-managed-fields'] };
+  const items = await kubectl.listTopology('statefulsets,persistentvolumeclaims', topology, listing);
+  const sets = items.filter(({ kind }) => kind === 'StatefulSet') as Workload[];
+  const claims = items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Pvc[];
   const { steps, byHand } = planOf(wanted, sets, claims, newVolumes);
   const summaries = steps.map(({ do: kind, name, message }) => ({ do: kind, name, message }));
   if (steps.length === 0 && byHand.length === 0) line(`${topology}: nothing to do, its volumes match the manifests`);
@@ -84,29 +86,15 @@ async function resize(topology: string, objects: readonly KubeObject[], options:
   }
   if (steps.length > 0 && byHand.length === 0 && !isDryRun) {
     const apply = `kubectl apply -f ${outputFolderOf(topology, options.operand)}`;
-    line(`Next, after synth: ${pushAdvice(sets) ?? withTargetFlags(place, apply)}`);
+    line(`Next, after synth: ${pushAdvice(sets) ?? withTargetFlags(kubectl, apply)}`);
   }
-  return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(place, command)) };
+  return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(kubectl, command)) };
 }
 
 function pushAdvice(sets: readonly Workload[]): string | undefined {
   const tool = sets.map(gitOpsToolOf).find(Boolean);
   return tool && `push the manifests for ${tool}, unless you already have`;
 }
-
-async function observe(topology: string, kubectl: Kubectl, signal: AbortSignal) {
-  const items = await kubectl.listTopology('statefulsets,persistentvolumeclaims', topology, {
-    signal,
-    flags: ['--show-managed-fields'],
-  });
-  return {
-    sets: items.filter(({ kind }) => kind === 'StatefulSet') as Workload[],
-    claims: items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Pvc[],
-  };
-}
-
-type ClaimStep = Extract<ResizeStep, { do: 'change-claim' }>;
-type SetStep = Extract<ResizeStep, { do: 'replace-set' }>;
 
 async function change(
   { name, patch }: ClaimStep,
@@ -136,9 +124,7 @@ function remedyOf({ stderr }: KubectlResult): string {
  * Deletes and recreates a StatefulSet while its pods keep running. Ctrl-C does not interrupt this, because stopping
  * halfway would leave the pods without a controller.
  */
-async function replace({ name, set, manager }: SetStep, kubectl: Kubectl): Promise<void> {
-  const by = `--field-manager=${manager.name}`;
-  const create = manager.usesServerSideApply ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
+async function replace({ name, set, create }: SetStep, kubectl: Kubectl): Promise<void> {
   await kubectl.run(['delete', 'statefulset', name, '--cascade=orphan'], {
     uninterruptible: true,
     timeout: DELETE_TIMEOUT_MS,
@@ -173,26 +159,12 @@ function errorText({ stderr, timedOut }: KubectlResult): string {
 }
 
 /** One change that `resize` makes in the cluster. */
-export type ResizeStep =
-  /** Patches a PVC's size, labels or annotations. */
-  | { readonly do: 'change-claim'; readonly name: string; readonly message: string; readonly patch: string }
-  /** Recreates a StatefulSet with new PVC templates, without restarting its pods. */
-  | {
-      readonly do: 'replace-set';
-      readonly name: string;
-      readonly message: string;
-      readonly set: Workload;
-      readonly manager: FieldManager;
-    };
-
-/**
- * The tool that manages a StatefulSet, according to its `managedFields`. `resize` recreates the StatefulSet under that
- * tool's field manager name, so that the tool's next apply has no conflicts.
- */
-export interface FieldManager {
-  readonly name: string;
-  readonly usesServerSideApply: boolean;
-}
+type ResizeStep = ClaimStep | SetStep;
+type NamedStep = { readonly name: string; readonly message: string };
+/** Patches a PVC's size, labels or annotations. */
+type ClaimStep = NamedStep & { readonly do: 'change-claim'; readonly patch: string };
+/** Recreates a StatefulSet with new PVC templates, without restarting its pods. */
+type SetStep = NamedStep & { readonly do: 'replace-set'; readonly set: Workload; readonly create: readonly string[] };
 
 export interface ResizePlan {
   readonly steps: readonly ResizeStep[];
@@ -207,7 +179,7 @@ export interface ResizePlan {
  *
  * In both cases the StatefulSet is recreated, because its PVC templates are immutable. No pod restarts for that.
  *
- * @param wanted the StatefulSets in the manifests
+ * @param wanted the StatefulSets in the manifests that have volumes
  * @param sets the StatefulSets in the cluster
  * @param claims the PVCs in the cluster
  * @param newVolumes whether to replace the volumes even if their PVCs could be patched
@@ -219,7 +191,7 @@ function planOf(
   claims: readonly Pvc[],
   newVolumes = false,
 ): ResizePlan {
-  const plans = wanted.map((set) => {
+  const all = wanted.flatMap((set) => {
     const { name } = set.metadata;
     const existing = sets.find(({ metadata }) => metadata.name === name);
     if (!existing) {
@@ -227,31 +199,19 @@ function planOf(
         `The StatefulSet ${name} does not exist. If its pods are still running, kubectl apply recreates it with the new volume settings.`,
       );
     }
-    const names = [set, existing].map((each) => [...claimsOf(each).keys()].join());
-    if (names[0] !== names[1]) {
-      const [hasVolumes, hadVolumes] = names.map((each) => each !== '');
-      const message =
-        hasVolumes && !hadVolumes
-          ? 'has no volumes yet'
-          : hadVolumes && !hasVolumes
-            ? 'would lose its volumes'
-            : 'has different volumes';
+    const [volumes, oldVolumes] = [set, existing].map((each) => [...claimsOf(each).keys()].join());
+    if (volumes !== oldVolumes) {
+      const message = oldVolumes === '' ? 'has no volumes yet' : 'has different volumes';
       throw new Error(`The StatefulSet ${name} ${message}, so there is nothing to resize. Run diff to see what to do.`);
     }
-    return [...claimsOf(set)].map(([volume, claim]) => planOfClaim(existing, volume, claim, claims, newVolumes));
+    return [...claimsOf(set).values()].map((claim) => planOfClaim(existing, claim, claims, newVolumes));
   });
-  const all = plans.flat();
   return { steps: all.flatMap(({ steps }) => steps), byHand: all.flatMap(({ byHand }) => byHand) };
 }
 
-function planOfClaim(
-  set: Workload,
-  volume: string,
-  wanted: Pvc,
-  claims: readonly Pvc[],
-  newVolumes: boolean,
-): ResizePlan {
+function planOfClaim(set: Workload, wanted: Pvc, claims: readonly Pvc[], newVolumes: boolean): ResizePlan {
   const { name } = set.metadata;
+  const volume = wanted.metadata.name;
   const own = claims.filter(({ metadata }) => new RegExp(`^${volume}-${name}-\\d+$`).test(metadata.name));
   const current = claimsOf(set).get(volume) as Pvc;
   const isSmaller = storageOf(wanted) < storageOf(current);
@@ -263,7 +223,7 @@ function planOfClaim(
   );
   const replaced: Workload = { ...withoutServerFields(set), spec: { ...set.spec, volumeClaimTemplates } };
   const message = `replace the StatefulSet ${name} without restarting its pods`;
-  const replacement = { do: 'replace-set' as const, name, message, set: replaced, manager: managerOf(set) };
+  const replacement = { do: 'replace-set' as const, name, message, set: replaced, create: createCommand(set) };
   return {
     steps: [
       ...(needsNewVolumes ? [] : own.flatMap((claim) => changeOf(claim, wanted))),
@@ -319,11 +279,16 @@ function withoutServerFields(set: Workload): Workload {
   return { ...rest, metadata: { name, namespace, labels, annotations } } as Workload;
 }
 
-function managerOf({ metadata }: Workload): FieldManager {
+/**
+ * Returns the kubectl arguments that recreate a StatefulSet under the field manager of the tool that manages it, so that
+ * the tool's next apply has no conflicts.
+ */
+function createCommand({ metadata }: Workload): string[] {
   const { managedFields = [] } = metadata;
   const own = managedFields.filter(({ subresource }) => !subresource);
   const found = own.find(({ operation }) => operation === 'Apply') ?? own[0];
-  return { name: found?.manager ?? 'kubectl', usesServerSideApply: found?.operation === 'Apply' };
+  const by = `--field-manager=${found?.manager ?? 'kubectl'}`;
+  return found?.operation === 'Apply' ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
 }
 
 /**

@@ -5,7 +5,7 @@ import type { revokeCommand } from '../commands/operations.js';
 import { findMaster, observeRunning, runInAgent } from '../shared/agents.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
-import { Kubectl } from '../shared/kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import { isRolledOut, type Pod, type Workload } from '../shared/kubernetes.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { printResult, withProgress } from '../shared/terminal.js';
@@ -51,9 +51,8 @@ async function readPassword(file: string): Promise<string> {
  * not be enough, because connections that have logged in with it would stay open.
  * @throws Error if a pod may still accept the password
  */
-async function revokeInCluster({ name, kubectl: place }: Target, options: RevokeOptions) {
+async function revokeInCluster({ name, kubectl }: Target, options: RevokeOptions) {
   const { password, isConfirmed, report } = options;
-  const kubectl = new Kubectl(place);
   // A wrong name or namespace must fail at once, instead of after the timeout.
   await observeRunning(name, kubectl);
   const replaced: string[] = [];
@@ -100,7 +99,7 @@ async function testPods(topology: string, password: string, kubectl: Kubectl): P
   const tested = await Promise.all(
     pods.map(async ({ metadata }) => ({
       ...metadata,
-      ...(await runInAgent<PasswordTest>(kubectl, metadata.name, ['test-password'], undefined, password)),
+      ...(await runInAgent<PasswordTest>(kubectl, metadata.name, ['test-password'], { stdin: password })),
     })),
   );
   const outdated = namesOf(tested.filter(({ isCurrent }) => isCurrent));

@@ -2,7 +2,7 @@ import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { ObservedPod } from '../status/observation.js';
 import { AGENT, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
-import type { Kubectl } from './kubectl.js';
+import type { Kubectl, RunOptions } from './kubectl.js';
 
 /** The timeout for reading an agent's status. Without it, `kubectl exec` can hang if the pod's node is down. */
 const STATUS_TIMEOUT_MS = 10_000;
@@ -66,19 +66,16 @@ export function ordinalOf(pod: string): number {
 
 /**
  * Runs a subcommand of the agent sidecar with `kubectl exec`, and parses the JSON that the subcommand prints.
- * @param timeout in milliseconds
  * @throws Error if the subcommand or kubectl fails. The message includes the first line of standard error.
  */
 export async function runInAgent<T>(
   kubectl: Kubectl,
   pod: string,
   args: readonly string[],
-  timeout?: number,
-  stdin?: string,
-  signal?: AbortSignal,
+  options: RunOptions = {},
 ): Promise<T> {
-  const exec = ['exec', ...(stdin === undefined ? [] : ['-i']), pod, '-c', 'agent', '--', ...AGENT, ...args];
-  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout, stdin, signal });
+  const exec = ['exec', ...(options.stdin === undefined ? [] : ['-i']), pod, '-c', 'agent', '--', ...AGENT, ...args];
+  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, options);
   if (code === 0) return JSON.parse(stdout);
   if (stdout.includes('usage: agent.cjs [')) {
     throw new Error(

@@ -5,7 +5,7 @@ import { BRIDGE_PROGRAM, MOVER_PROGRAM } from '../../contract/paths.js';
 import { type BridgeCommand, type BridgeEvent, type BridgeStatus, SITE_STATUS_VERSION } from '../../contract/site.js';
 import { contextOf } from './confirm.js';
 import type { Kubectl, RunOptions } from './kubectl.js';
-import { containersOf, type Workload } from './kubernetes.js';
+import { containersOf, variableOf, type Workload } from './kubernetes.js';
 
 const PROGRAMS = { mover: MOVER_PROGRAM, bridge: BRIDGE_PROGRAM };
 
@@ -42,16 +42,8 @@ class FeederPod {
       if (event?.event === 'failed') failure = event.message;
       else if (event && event.event !== 'done') onEvent(event);
     };
-    const args = [
-      'exec',
-      `deployment/${name}`,
-      '-c',
-      component,
-      '--',
-      'node',
-      PROGRAMS[component],
-      JSON.stringify(command),
-    ];
+    const program = ['node', PROGRAMS[component], JSON.stringify(command)];
+    const args = ['exec', `deployment/${name}`, '-c', component, '--', ...program];
     const { code, stderr } = await this.kubectl.attempt(args, { ...options, onLine });
     if (code !== 0) throw new Error(failure ?? `The connection to the ${component} was lost. ${stderr.trim()}`.trim());
   }
@@ -128,8 +120,7 @@ export class MoverPod {
     readonly topology: string,
     { metadata, spec }: Workload,
   ) {
-    const variables = containersOf(spec.template.spec).flatMap(({ env }) => env ?? []);
-    const value = (name: string) => variables.find((variable) => variable.name === name)?.value;
+    const value = (name: string) => variableOf(containersOf(spec.template.spec), name);
     this.namespace = metadata.namespace ?? 'default';
     this.direction = value('DIRECTION') === 'to' ? 'to' : 'from';
     const addresses = value('EXTERNAL_SERVER') ?? value('EXTERNAL_SENTINELS') ?? '';

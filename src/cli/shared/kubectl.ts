@@ -1,4 +1,5 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { ANY_TOPOLOGY, type Labels, topologyOf } from '../../contract/labels.js';
 import type { KubeObject } from './kubernetes.js';
 
@@ -25,6 +26,8 @@ export interface RunOptions {
   readonly onLine?: (line: string) => void;
 }
 
+type ListOptions = RunOptions & { readonly flags?: readonly string[] };
+
 export interface KubectlResult {
   /** The exit code, or null if a signal killed kubectl. */
   readonly code: number | null;
@@ -36,14 +39,16 @@ export interface KubectlResult {
 const KUBECTL_TIMEOUT_MS = 30_000;
 
 /** Runs kubectl, or the program in the environment variable `KUBECTL`, with a fixed context and namespace. */
-export class Kubectl {
+export class Kubectl implements KubectlProps {
+  readonly namespace?: string;
+  readonly context?: string;
+  readonly timeout: number;
   private readonly program = process.env.KUBECTL || 'kubectl';
 
-  constructor(private readonly props: KubectlProps = {}) {}
-
-  /** The default timeout of a request, in milliseconds. */
-  get timeout(): number {
-    return this.props.timeout ?? KUBECTL_TIMEOUT_MS;
+  constructor({ namespace, context, timeout = KUBECTL_TIMEOUT_MS }: KubectlProps = {}) {
+    this.namespace = namespace;
+    this.context = context;
+    this.timeout = timeout;
   }
 
   /**
@@ -60,11 +65,7 @@ export class Kubectl {
   }
 
   /** Lists the objects of the given comma-separated kinds that have all of these labels. */
-  async list<T = KubeObject>(
-    kinds: string,
-    labels: Labels,
-    options: RunOptions & { flags?: string[] } = {},
-  ): Promise<T[]> {
+  async list<T = KubeObject>(kinds: string, labels: Labels, options: ListOptions = {}): Promise<T[]> {
     const selector = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
     const args = ['get', kinds, '-l', selector.join(','), '-o', 'json', ...(options.flags ?? [])];
     return JSON.parse(await this.run(args, options)).items;
@@ -74,78 +75,65 @@ export class Kubectl {
   async listTopology<T extends Pick<KubeObject, 'metadata'> = KubeObject>(
     kinds: string,
     topology: string,
-    options: RunOptions & { flags?: string[] } = {},
+    options: ListOptions = {},
   ): Promise<T[]> {
     const objects = await this.list<T>(kinds, ANY_TOPOLOGY, options);
     return objects.filter(({ metadata }) => topologyOf(metadata.labels) === topology);
   }
 
   /** Runs kubectl and returns its result, even if the exit code is not 0. */
-  attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
+  async attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
     const { stdin, signal, timeout = this.timeout, uninterruptible = false, onLine } = options;
-    return new Promise((resolve, reject) => {
-      const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: uninterruptible });
-      const stdout: string[] = [];
-      const stderr: string[] = [];
-      let timedOut = false;
-      let rest = '';
-      const terminate = () => child.kill('SIGTERM');
-      const timer = Number.isFinite(timeout)
-        ? setTimeout(() => {
-            timedOut = true;
-            child.kill('SIGKILL');
-          }, timeout)
-        : undefined;
-      if (signal?.aborted) terminate();
-      signal?.addEventListener('abort', terminate, { once: true });
-      child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-        if (!onLine) {
-          stdout.push(chunk);
-          return;
-        }
-        const lines = `${rest}${chunk}`.split('\n');
-        rest = lines.pop() ?? '';
-        for (const line of lines) onLine(line);
-      });
-      child.stderr.setEncoding('utf8').on('data', (chunk: string) => stderr.push(chunk));
-      const cleanUp = () => {
-        clearTimeout(timer);
-        signal?.removeEventListener('abort', terminate);
-      };
-      child.on('error', (error: NodeJS.ErrnoException) => {
-        cleanUp();
-        reject(error.code === 'ENOENT' ? this.missing() : error);
-      });
-      // kubectl may exit without reading its input. The exit code reports any failure.
-      child.stdin.on('error', () => {});
-      child.on('close', (code) => {
-        cleanUp();
-        if (rest !== '') onLine?.(rest);
-        resolve({ code, stdout: stdout.join(''), stderr: stderr.join(''), timedOut });
-      });
-      void Promise.resolve(stdin).then((text) => child.stdin.end(text ?? ''));
+    const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: uninterruptible });
+    const result = { stdout: '', stderr: '', timedOut: false };
+    const terminate = () => child.kill('SIGTERM');
+    const expire = () => {
+      result.timedOut = true;
+      child.kill('SIGKILL');
+    };
+    const timer = Number.isFinite(timeout) ? setTimeout(expire, timeout) : undefined;
+    if (signal?.aborted) terminate();
+    signal?.addEventListener('abort', terminate, { once: true });
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+      result.stdout += chunk;
+      if (!onLine) return;
+      const lines = result.stdout.split('\n');
+      result.stdout = lines.pop() ?? '';
+      for (const line of lines) onLine(line);
     });
+    child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
+      result.stderr += chunk;
+    });
+    // kubectl may exit without reading its input. The exit code reports any failure.
+    child.stdin.on('error', () => {});
+    void Promise.resolve(stdin).then((text) => child.stdin.end(text ?? ''));
+    const code = await this.exitOf(child).finally(() => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', terminate);
+    });
+    if (result.stdout !== '') onLine?.(result.stdout);
+    return { code, ...result };
   }
 
   /** Runs kubectl on this process's standard streams, without a timeout. Returns its exit status. */
-  attach(args: readonly string[]): Promise<number> {
-    return new Promise((resolve, reject) => {
-      const child = spawn(this.program, [...this.targetFlags(), ...args], { stdio: 'inherit' });
-      child.on('error', (error: NodeJS.ErrnoException) => reject(error.code === 'ENOENT' ? this.missing() : error));
-      child.on('close', (code) => resolve(code ?? 1));
-    });
+  async attach(args: readonly string[]): Promise<number> {
+    return (await this.exitOf(spawn(this.program, [...this.targetFlags(), ...args], { stdio: 'inherit' }))) ?? 1;
   }
 
   private targetFlags(): string[] {
-    const { namespace, context } = this.props;
+    const { namespace, context } = this;
     return [
       ...(context === undefined ? [] : ['--context', context]),
       ...(namespace === undefined ? [] : ['--namespace', namespace]),
     ];
   }
 
-  private missing(): Error {
-    return new Error(`The program '${this.program}' was not found. Install kubectl, or set KUBECTL to its path.`);
+  private async exitOf(child: ChildProcess): Promise<number | null> {
+    const [code] = await once(child, 'close').catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') throw error;
+      throw new Error(`The program '${this.program}' was not found. Install kubectl, or set KUBECTL to its path.`);
+    });
+    return code;
   }
 }
 
@@ -187,15 +175,4 @@ export function asInvoked(command: string): string {
 /** Quotes a word for a shell if it contains special characters. */
 export function shellQuote(text: string): string {
   return /^[\w@:/.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}
-
-/** Calls `map` on each item, with at most `limit` concurrent calls. The results are in the order of the items. */
-export async function inParallel<T, U>(items: readonly T[], limit: number, map: (item: T) => Promise<U>): Promise<U[]> {
-  const results: U[] = [];
-  const queue = items.entries();
-  const worker = async () => {
-    for (const [index, item] of queue) results[index] = await map(item);
-  };
-  await Promise.all(Array.from({ length: limit }, worker));
-  return results;
 }

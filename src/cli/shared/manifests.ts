@@ -6,6 +6,7 @@ import { LAST_CHECKED } from '../../contract/versions/advisories.js';
 import { outdatedImages } from '../../contract/versions/outdated.js';
 import type { LoadedTopology } from '../../topology-file/load.js';
 import { idOf } from './charts.js';
+import { groupBy } from './collections.js';
 import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import { today } from './phrases.js';
 import { printError } from './terminal.js';
@@ -54,25 +55,6 @@ function topologyObjects(props: NamedProps): readonly KubeObject[] {
   return chart.toJson();
 }
 
-/**
- * Returns one warning for each image in the manifests that is outdated on the date `today`. The same manifests can
- * therefore produce different warnings on different days.
- * @param today the date as YYYY-MM-DD
- */
-function imageWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects'>[], today: string): string[] {
-  const sourcesByWarning = new Map<string, string[]>();
-  for (const { source, objects } of manifests) {
-    for (const { image, message, remedy } of outdatedImages(objects.flatMap(imagesOf), today)) {
-      const warning = `${image}: ${message} (as known on ${LAST_CHECKED}): ${remedy}`;
-      sourcesByWarning.set(warning, [...(sourcesByWarning.get(warning) ?? []), source]);
-    }
-  }
-  return [...sourcesByWarning].map(
-    ([warning, [first, ...others]]) =>
-      `warning: ${first}${others.length > 0 ? ` and ${others.length} more` : ''}: ${warning}`,
-  );
-}
-
 function imagesOf(object: KubeObject): string[] {
   return containersOf((object as Partial<Workload>).spec?.template?.spec).flatMap(({ image }) => image ?? []);
 }
@@ -82,5 +64,11 @@ export function printWarnings(manifests: readonly Pick<ManifestFile, 'source' | 
   for (const { source, warnings } of manifests) {
     for (const warning of warnings) printError(`warning: ${source}: ${warning}`);
   }
-  for (const warning of imageWarnings(manifests, today())) printError(warning);
+  const outdated = manifests.flatMap(({ source, objects }) =>
+    outdatedImages(objects.flatMap(imagesOf), today()).map((image) => ({ ...image, source })),
+  );
+  for (const [{ source, image, message, remedy }, ...others] of groupBy(outdated, (one) => one.image + one.message)) {
+    const more = others.length > 0 ? ` and ${others.length} more` : '';
+    printError(`warning: ${source}${more}: ${image}: ${message} (as known on ${LAST_CHECKED}): ${remedy}`);
+  }
 }

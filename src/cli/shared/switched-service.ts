@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { Labels } from '../../contract/labels.js';
 import type { Resource } from './kubernetes.js';
@@ -30,7 +31,6 @@ export function switchOf({ metadata }: Service): SwitchRecord | undefined {
  * manifest is applied again.
  */
 export function isReverted(service: Service): boolean {
-  const sorted = (labels: Labels = {}) => JSON.stringify(Object.entries(labels).sort());
   const expected = switchOf(service)?.selector;
-  return expected !== undefined && sorted(service.spec.selector) !== sorted(expected);
+  return expected !== undefined && !isDeepStrictEqual(service.spec.selector ?? {}, expected);
 }

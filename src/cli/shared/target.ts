@@ -15,7 +15,7 @@ import { serverSetAt } from './manifest-input.js';
 /** The topology that a command acts on, with its kubectl context and namespace. */
 export interface Target {
   readonly name: string;
-  readonly kubectl: KubectlProps;
+  readonly kubectl: Kubectl;
   /** The folder of the topology's manifests. @default - dist/NAME */
   readonly outputFolder?: string;
   /** The topology's settings. Undefined unless the command-line argument is the path of a topology file. */
@@ -33,7 +33,7 @@ export interface Target {
 export function targetOf(operand: string, { namespace, context }: KubectlProps): Target {
   if (isName(operand)) {
     const name = basename(operand);
-    const kubectl = { namespace: namespace ?? namespaceOfTopology(operand), context };
+    const kubectl = new Kubectl({ namespace: namespace ?? namespaceOfTopology(operand), context });
     return { name, kubectl, outputFolder: outputFolderOf(name, operand) };
   }
   const serverSet = serverSetAt(operand);
@@ -42,7 +42,7 @@ export function targetOf(operand: string, { namespace, context }: KubectlProps):
   if (namespace !== undefined && own.namespace !== undefined && namespace !== own.namespace) {
     throw new UsageError(`--namespace is '${namespace}', but ${operand} sets '${own.namespace}'. Remove --namespace.`);
   }
-  const kubectl = { namespace: namespace ?? own.namespace, context };
+  const kubectl = new Kubectl({ namespace: namespace ?? own.namespace, context });
   return { name: own.name, kubectl, outputFolder: outputFolderOf(own.name, operand), props, serverSet };
 }
 
@@ -50,11 +50,8 @@ export function targetOf(operand: string, { namespace, context }: KubectlProps):
  * Returns the kubectl context and namespace if `--cluster` is given, and undefined otherwise.
  * @throws UsageError if `--namespace` or `--context` is given without `--cluster`
  */
-export function clusterOf({
-  cluster,
-  namespace,
-  context,
-}: KubectlProps & { cluster?: boolean }): KubectlProps | undefined {
+export function clusterOf(options: KubectlProps & { cluster?: boolean }): KubectlProps | undefined {
+  const { cluster, namespace, context } = options;
   if (cluster) return { namespace, context };
   if (namespace === undefined && context === undefined) return undefined;
   throw new UsageError('--namespace and --context require --cluster. Add --cluster, or remove them.');
@@ -87,7 +84,7 @@ export function readSummary({ metadata }: KubeObject): TopologySummary {
  * @throws Error if the topology is not in the namespace
  */
 export async function runningObjects({ name, kubectl }: Target, kinds = 'statefulsets') {
-  const objects = await new Kubectl(kubectl).listTopology(kinds, name);
+  const objects = await kubectl.listTopology(kinds, name);
   const serverSet = objects.find(isServerSet);
   if (serverSet) return { objects, serverSet };
   throw noSuchTopology(name);

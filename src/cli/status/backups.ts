@@ -16,7 +16,7 @@ import {
 import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import { findObject, type KubeObject, newestFirst, type Pod } from '../shared/kubernetes.js';
 import { ageText } from '../shared/phrases.js';
-import { componentSubject, type Finding, MISSING_WORKLOAD } from './evaluation.js';
+import { componentSubject, type Finding, LONGER_TIMEOUT, MISSING_WORKLOAD } from './evaluation.js';
 
 /** The state of a CronJob and its recent Jobs. */
 export interface ObservedSchedule {
@@ -177,9 +177,7 @@ export function* backupFindings(
 ): Generator<Finding> {
   if (!seen) return;
   if ('error' in seen) {
-    const fix = isForbidden(seen.error)
-      ? 'Ask for permission to list CronJobs, Jobs and Deployments.'
-      : 'Run this command again with a longer --timeout.';
+    const fix = isForbidden(seen.error) ? 'Ask for permission to list CronJobs, Jobs and Deployments.' : LONGER_TIMEOUT;
     yield { kind: 'unknown', message: `The state of the backups is unknown: ${seen.error}`, fix };
     return;
   }
@@ -204,11 +202,7 @@ export function* backupFindings(
     };
   }
   if (archive?.isSilent) {
-    yield {
-      kind: 'unknown',
-      message: 'The archiver did not reply in time.',
-      fix: 'Run this command again with a longer --timeout.',
-    };
+    yield { kind: 'unknown', message: 'The archiver did not reply in time.', fix: LONGER_TIMEOUT };
   }
   const testProblem = restoreTest && problemText(restoreTest);
   if (testProblem !== undefined) {

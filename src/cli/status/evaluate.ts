@@ -15,15 +15,7 @@ import {
   withTarget,
 } from './evaluation.js';
 import { leftoverFindings, objectFindings } from './objects.js';
-import {
-  type AgentView,
-  type CombinedInfo,
-  infoOf,
-  NO_REPORT,
-  type Observation,
-  type ObservedPod,
-  viewOf,
-} from './observation.js';
+import { type AgentView, type Combined, infoOf, type Observation, type ObservedPod, viewOf } from './observation.js';
 import {
   conditionFindings,
   imageFindings,
@@ -64,12 +56,13 @@ export function evaluate(observation: Observation): Evaluation {
   const podOf = podNames(topology, observation, agents);
   const views = (plan?.sentinels ?? []).map((address) => viewOf(address, agents));
   const infos = (plan?.servers ?? []).map((address) => infoOf(address, agents));
-  const master = onlyMaster(infos);
+  const masters = infos.filter(({ state }) => state?.role === 'master');
+  const master = masters.length === 1 ? masters[0]?.state : undefined;
   const servers = (plan?.servers ?? []).map((address, i) =>
-    serverRow(podOf(address, 'server'), infos[i] ?? NO_REPORT, master, address, pods),
+    serverRow(podOf(address, 'server'), infos[i] ?? {}, master, address, pods),
   );
   const sentinels = (plan?.sentinels ?? []).map((address, i): SentinelRow => {
-    const view = views[i]?.view;
+    const view = views[i]?.state;
     const pod = podOf(address, 'sentinel');
     return view
       ? { pod, master: podOf(view.master, 'server'), epoch: view.epoch, flags: flagsOf(view) }
@@ -79,12 +72,11 @@ export function evaluate(observation: Observation): Evaluation {
   const passwords = passwordRows(pods);
   const incarnation = incarnationOf(pods);
   const activeFindings = () => [
-    ...(plan ? masterFindings(servers, master) : []),
+    ...(plan ? masterFindings(servers) : []),
     ...sentinelFindings(sentinels, views, servers),
     ...(plan ? replicaFindings(servers, infos, plan, podOf) : []),
   ];
-  const masters = servers.filter(({ role }) => role === 'master');
-  const masterPod = masters.length === 1 ? masters[0]?.pod : undefined;
+  const masterPod = master && servers.find(({ role }) => role === 'master')?.pod;
   const conditions = conditionFindings(topology, pods);
   const failedConnections = connectionFindings(observation.connections, objects, masterPod);
   const isCause = ({ explains = [] }: Finding) => explains.length > 0;
@@ -131,7 +123,7 @@ export function evaluate(observation: Observation): Evaluation {
     site: siteOf(observation.bridge),
     backups: observation.backups && describeBackups(observation.backups),
     master: masterPod,
-    ...certificateOf(pods),
+    certificateExpires: pods.flatMap(({ agent }) => agent?.certificate?.expires ?? []).sort()[0],
     servers,
     sentinels: isReceiving(incarnation) ? [] : sentinels,
     waiting,
@@ -170,12 +162,6 @@ function renamed<T>(value: T, names: ReadonlyMap<string, string>): T {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [rename(key), renamed(one, names)])) as T;
 }
 
-/** The earliest expiry date among the pods' certificates. */
-function certificateOf(pods: readonly ObservedPod[]): Pick<Evaluation, 'certificateExpires'> {
-  const [certificateExpires] = pods.flatMap(({ agent }) => agent?.certificate?.expires ?? []).sort();
-  return certificateExpires === undefined ? {} : { certificateExpires };
-}
-
 /** Returns a function that maps the address of a server or Sentinel to its pod's name. */
 function podNames(topology: string, { sets }: Observation, agents: readonly AgentView[]) {
   const plan = agents[0]?.known.plan;
@@ -196,14 +182,9 @@ function flagsOf({ subjectivelyDown, objectivelyDown, failoverInProgress }: Mast
   ];
 }
 
-function onlyMaster(infos: readonly CombinedInfo[]): ServerInfo | undefined {
-  const masters = infos.filter(({ info }) => info?.role === 'master');
-  return masters.length === 1 ? masters[0]?.info : undefined;
-}
-
 function serverRow(
   pod: string,
-  { info, down }: CombinedInfo,
+  { state: info, down }: Combined<ServerInfo>,
   master: ServerInfo | undefined,
   address: string,
   pods: readonly ObservedPod[],

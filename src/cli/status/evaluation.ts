@@ -5,7 +5,7 @@ import type { BridgeStatus } from '../../contract/site.js';
 import type { Verdict } from '../../contract/verification.js';
 import type { Workload } from '../../contract/workload.js';
 import type { WriterRecord } from '../../contract/writer.js';
-import { shellQuote } from '../shared/kubectl.js';
+import { type KubectlProps, shellQuote } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 
 /**
@@ -172,7 +172,10 @@ export function asSymptomsOf(subject: string, findings: Iterable<Finding>): Find
  * Adds the context, the namespace and the folder of the manifests to the kubectl commands in the findings, so that
  * users can paste the commands.
  */
-export function withTarget(findings: readonly Finding[], target: Target): Finding[] {
+export function withTarget(
+  findings: readonly Finding[],
+  target: Omit<Target, 'kubectl'> & { kubectl: KubectlProps },
+): Finding[] {
   const { name, outputFolder = `dist/${name}` } = target;
   const { context, namespace } = target.kubectl;
   const options = `${context ? `--context ${shellQuote(context)} ` : ''}${namespace ? `-n ${namespace} ` : ''}`;
@@ -184,3 +187,6 @@ export function withTarget(findings: readonly Finding[], target: Target): Findin
       .replace(`-f dist/${name}/`, () => `-f ${shellQuote(`${outputFolder}/`)}`),
   }));
 }
+
+/** The fix for a request that has timed out. */
+export const LONGER_TIMEOUT = 'Run this command again with a longer --timeout.';

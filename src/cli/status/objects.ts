@@ -9,8 +9,10 @@ import {
 } from '../../contract/inventory.js';
 import { COMPONENT, RUN_LABEL, TOPOLOGY } from '../../contract/labels.js';
 import { type Names, objectNames } from '../../contract/names.js';
+import { groupBy } from '../shared/collections.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
 import {
+  componentOf,
   findObject,
   type KubeObject,
   kubectlName,
@@ -20,7 +22,7 @@ import {
   templateOf,
   type Workload,
 } from '../shared/kubernetes.js';
-import { componentSubject, type Finding, MISSING_WORKLOAD, NO_SERVERS } from './evaluation.js';
+import { componentSubject, type Finding, LONGER_TIMEOUT, MISSING_WORKLOAD, NO_SERVERS } from './evaluation.js';
 import { isReady } from './pod-problem.js';
 
 /** The Kubernetes objects of a topology. */
@@ -55,19 +57,14 @@ export async function observeObjects(
   const sets = listed.filter(({ kind }) => kind === 'StatefulSet');
   const inventory = inventoryOf(objectNames(topology), sets);
   const unreadable: Record<string, string> = {};
-  const getByKind = async (entries: readonly InventoryEntry[]) => {
-    const getKind = (kind: string) =>
-      get(
-        entries.filter((entry) => entry.kind === kind),
-        kubectl,
-        options,
-      ).catch(({ message }: Error) => {
-        // If a kind's CRD is not installed, its objects count as missing instead of unreadable.
-        if (!message.includes("doesn't have a resource type")) unreadable[kind] = message;
-        return [];
-      });
-    return (await Promise.all([...new Set(entries.map(({ kind }) => kind))].map(getKind))).flat();
-  };
+  const getKind = (entries: readonly [InventoryEntry, ...InventoryEntry[]]) =>
+    get(entries, kubectl, options).catch(({ message }: Error) => {
+      // If a kind's CRD is not installed, its objects count as missing instead of unreadable.
+      if (!message.includes("doesn't have a resource type")) unreadable[entries[0].kind] = message;
+      return [];
+    });
+  const getByKind = async (entries: readonly InventoryEntry[]) =>
+    (await Promise.all(groupBy(entries, ({ kind }) => kind).map(getKind))).flat();
   // One forbidden or unknown kind fails the whole request, so fall back to one request per kind.
   const getAll = (entries: readonly InventoryEntry[]) => get(entries, kubectl, options).catch(() => getByKind(entries));
   const unseen = (entries: readonly InventoryEntry[], seen: readonly KubeObject[]) =>
@@ -120,10 +117,6 @@ export function applyAgain(topology: string): string {
  */
 export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
   return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'error';
-}
-
-export function componentOf({ metadata }: KubeObject): string | undefined {
-  return metadata.labels?.[COMPONENT];
 }
 
 /**
@@ -200,9 +193,8 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
 
 function* referenceFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
   const uses = seen.found.flatMap((user) => referencesOf(templateOf(user)?.spec).map((one) => ({ ...one, user })));
-  const isSame = (a: InventoryEntry, b: InventoryEntry) => a.kind === b.kind && a.name === b.name;
-  for (const first of uses.filter((use, index) => uses.findIndex((other) => isSame(use, other)) === index)) {
-    const all = uses.filter((use) => isSame(use, first));
+  for (const all of groupBy(uses, ({ kind, name }) => `${kind} ${name}`)) {
+    const [first] = all;
     const reference = { ...first, keys: [...new Set(all.flatMap(({ keys }) => keys))] };
     const problem = referenceProblem(topology, reference, seen);
     if (!problem) continue;
@@ -211,7 +203,8 @@ function* referenceFindings(topology: string, seen: ObservedObjects): Generator<
     // `missingFindings` has already reported a missing object that is part of the manifests. In that case, `about`
     // hides this duplicate finding. It is still yielded, because its `explains` list hides the findings about unready
     // pods.
-    const isReported = isMissing(first, seen) && seen.inventory.some((entry) => isSame(entry, first));
+    const isReported =
+      isMissing(first, seen) && seen.inventory.some(({ kind, name }) => kind === first.kind && name === first.name);
     yield {
       kind: severityOf(components),
       ...problem,
@@ -272,7 +265,7 @@ function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding
   const [failed] = kinds.filter((kind) => !forbidden.includes(kind));
   if (failed !== undefined) {
     const message = `The topology's objects could not be read: ${unreadable[failed]}`;
-    yield { kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' };
+    yield { kind: 'unknown', message, fix: LONGER_TIMEOUT };
   }
 }
 
@@ -322,7 +315,7 @@ export function observeLeftovers(topology: string, kubectl: Kubectl, options: Ru
 export function leftoverFindings(topology: string, target: KubectlProps, seen: ObservedLeftovers = []): Finding[] {
   if ('error' in seen) {
     const message = `Leftover objects could not be listed: ${seen.error}`;
-    return [{ kind: 'warning', message, fix: 'Run this command again with a longer --timeout.' }];
+    return [{ kind: 'warning', message, fix: LONGER_TIMEOUT }];
   }
   const isVolume = ({ kind }: KubeObject) => kind === 'PersistentVolumeClaim';
   const finding = (objects: readonly KubeObject[], what: string, fix: (names: string) => string): Finding[] => {

@@ -3,7 +3,8 @@ import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/
 import { COMPONENT } from '../../contract/labels.js';
 import { type Names, objectNames } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
-import { inParallel, type Kubectl, type RunOptions } from '../shared/kubectl.js';
+import { inParallel } from '../shared/collections.js';
+import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { containersOf, findObject, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import { today } from '../shared/phrases.js';
 import type { Service } from '../shared/switched-service.js';
@@ -43,8 +44,8 @@ export const AGENT = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${
  * @param options `timeout` applies to each request. The default depends on how fast the API server replies.
  * @throws Error if the cluster does not reply, or has no such topology
  */
-export async function observe(target: Target, kubectl: Kubectl, { signal, timeout }: RunOptions): Promise<Observation> {
-  const { name } = target;
+export async function observe(target: Target, { signal, timeout }: RunOptions): Promise<Observation> {
+  const { name, kubectl } = target;
   const began = performance.now();
   const listed = await kubectl.listTopology('pods,statefulsets', name, { signal, timeout });
   const adapted = Math.ceil((SLOW_CLUSTER_FACTOR * (performance.now() - began)) / 1000) * 1000;

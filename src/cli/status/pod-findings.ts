@@ -1,6 +1,7 @@
 import type { Condition } from '../../contract/agent-status.js';
 import { CONDITION_LIST, type ConditionDefinition } from '../../contract/conditions.js';
 import { outdatedImages } from '../../contract/versions/outdated.js';
+import { groupBy } from '../shared/collections.js';
 import { type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
 import { componentSubject, DAMAGED_DATA, type Finding, type PasswordRow, type Wait } from './evaluation.js';
 import type { AgentView, Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
@@ -25,7 +26,7 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
   const broken = pods.flatMap(({ name, problem }) =>
     problem && problem.kind !== 'not-ready' ? [{ pod: name, ...describePodProblem(name, problem) }] : [],
   );
-  for (const { pods: names, first } of groupBy(broken, ({ message }) => message)) {
+  for (const { pods: names, first } of groupPods(broken, ({ message }) => message)) {
     yield {
       kind: 'error',
       message: `${podsText(names)} ${first.message}.`,
@@ -54,7 +55,7 @@ const WAIT_FIXES: readonly (readonly [RegExp, string])[] = [
 
 /** Reports what the agents are waiting for, once for each reason. */
 export function waitFindings(waiting: readonly Wait[]): Finding[] {
-  return groupBy(waiting, (wait) => `${wait.process} ${wait.reason}`).map(({ pods, first }) => ({
+  return groupPods(waiting, (wait) => `${wait.process} ${wait.reason}`).map(({ pods, first }) => ({
     kind: 'error',
     message: `The ${first.process} of ${pods.join(', ')} ${first.seconds === undefined ? 'is waiting' : `has waited for ${first.seconds} s`}: ${first.reason}.`,
     fix:
@@ -90,14 +91,8 @@ function podsText([first, ...others]: readonly string[]): string {
   return others.length === 0 ? `Pod ${first}` : `Pod ${first} (like ${others.join(', ')})`;
 }
 
-function groupBy<T extends { readonly pod: string }>(items: readonly T[], keyOf: (item: T) => string) {
-  const groups = new Map<string, { readonly first: T; readonly pods: string[] }>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? { first: item, pods: [] };
-    group.pods.push(item.pod);
-    groups.set(keyOf(item), group);
-  }
-  return [...groups.values()];
+function groupPods<T extends { readonly pod: string }>(items: readonly T[], keyOf: (item: T) => string) {
+  return groupBy(items, keyOf).map((group) => ({ first: group[0], pods: group.map(({ pod }) => pod) }));
 }
 
 /** Stands in for a condition that only a newer agent has. */
@@ -108,18 +103,11 @@ const UNKNOWN_CONDITION: Pick<ConditionDefinition, 'finding' | 'fix' | 'causes'>
 
 /** Reports the conditions that the agents publish. Pods with the same condition and reason are listed together. */
 export function conditionFindings(topology: string, pods: readonly ObservedPod[]): Finding[] {
-  const groups = new Map<string, { readonly condition: Condition; readonly names: string[] }>();
-  for (const { name, agent } of pods) {
-    for (const condition of agent?.conditions ?? []) {
-      const key = `${condition.type} ${condition.reason}`;
-      groups.set(key, groups.get(key) ?? { condition, names: [] });
-      groups.get(key)?.names.push(name);
-    }
-  }
+  const all = pods.flatMap(({ name, agent }) => (agent?.conditions ?? []).map((one) => ({ ...one, pod: name })));
   const rank = ({ type }: Condition) => CONDITION_LIST.findIndex(([other]) => other === type);
-  return [...groups.values()]
-    .sort((a, b) => rank(a.condition) - rank(b.condition))
-    .map(({ condition, names: [pod = '', ...others] }) => {
+  return groupPods(all, ({ type, reason }) => `${type} ${reason}`)
+    .sort((a, b) => rank(a.first) - rank(b.first))
+    .map(({ first: condition, pods: [pod = '', ...others] }) => {
       const { type, message } = condition;
       const { finding, fix, causes = [] } = CONDITION_LIST[rank(condition)]?.[1] ?? UNKNOWN_CONDITION;
       return {
@@ -195,11 +183,6 @@ export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
     }
   }
   return [...rows].map(([owner, states]) => ({ owner, states: [...states.values()] }));
-}
-
-/** Returns the passwords that at least one pod reports as not `stable`, for example during a rotation. */
-export function unstablePasswords(rows: readonly PasswordRow[]): PasswordRow[] {
-  return rows.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
 }
 
 export function* passwordFindings(rows: readonly PasswordRow[]): Generator<Finding> {

@@ -1,10 +1,10 @@
 import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import { DAMAGED_DATA, type Finding, NO_MASTER, type SentinelRow, type ServerRow } from './evaluation.js';
-import type { CombinedInfo, CombinedView, ObservedPod } from './observation.js';
+import type { Combined, ObservedPod } from './observation.js';
 
 const MANUAL_PROMOTION = 'As a last resort, see docs/runbooks.md#manual-promotion';
 
-export function* masterFindings(servers: readonly ServerRow[], master: ServerInfo | undefined): Generator<Finding> {
+export function* masterFindings(servers: readonly ServerRow[]): Generator<Finding> {
   const named = servers.filter(({ role }) => role === 'master').map(({ pod }) => pod);
   if (named.length > 1) {
     yield {
@@ -12,7 +12,7 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
       message: `Split brain: ${named.join(' and ')} are both masters.`,
       fix: 'The agents demote the extra master within seconds. If they do not, see docs/runbooks.md#redissentinelseveralmasters',
     };
-  } else if (!master) {
+  } else if (named.length === 0) {
     const isSure = servers.every(({ role }) => role !== 'unknown');
     yield {
       kind: isSure ? 'error' : 'unknown',
@@ -26,7 +26,7 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
 
 export function* sentinelFindings(
   sentinels: readonly SentinelRow[],
-  views: readonly CombinedView[],
+  views: readonly Combined<unknown>[],
   servers: readonly ServerRow[],
 ): Generator<Finding> {
   const masters = servers.filter(({ role }) => role === 'master').map(({ pod }) => pod);
@@ -35,12 +35,7 @@ export function* sentinelFindings(
     if (master === undefined && views[i]?.down) {
       yield { kind: 'error', message: `The Sentinel of ${pod} does not reply.`, fix, about: [pod], explains: [pod] };
     } else if (master === undefined) {
-      yield {
-        kind: 'unknown',
-        message: `The state of the Sentinel of ${pod} is unknown: no agent reports it.`,
-        fix,
-        about: [pod],
-      };
+      yield unknownState('Sentinel', pod, fix);
     } else if (masters.length === 1 && master !== masters[0]) {
       yield {
         kind: 'error',
@@ -72,26 +67,20 @@ export function* serverFindings(servers: readonly ServerRow[]): Generator<Findin
       const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
       yield { kind: 'error', message: `The server of ${pod} is down.`, fix, about, explains: about };
     } else if (role === 'unknown') {
-      const fix = `kubectl describe pod ${pod}`;
-      yield {
-        kind: 'unknown',
-        message: `The state of the server of ${pod} is unknown: no agent reports it.`,
-        fix,
-        about,
-      };
+      yield unknownState('server', pod, `kubectl describe pod ${pod}`);
     }
   }
 }
 
 export function* replicaFindings(
   servers: readonly ServerRow[],
-  infos: readonly CombinedInfo[],
+  infos: readonly Combined<ServerInfo>[],
   plan: TopologyStatus['plan'],
   podOf: (address: string, kind: 'server') => string,
 ): Generator<Finding> {
   const named = servers.find(({ role }) => role === 'master')?.pod;
   for (const [i, row] of servers.entries()) {
-    const info = infos[i]?.info;
+    const info = infos[i]?.state;
     if (row.role !== 'replica' || !info) continue;
     const finding = linkFinding(row, podOf(info.master, 'server'), named);
     if (finding) yield finding;
@@ -138,4 +127,9 @@ export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Fin
       };
     }
   }
+}
+
+function unknownState(process: string, pod: string, fix: string): Finding {
+  const message = `The state of the ${process} of ${pod} is unknown: no agent reports it.`;
+  return { kind: 'unknown', message, fix, about: [pod] };
 }

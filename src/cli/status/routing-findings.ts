@@ -2,10 +2,10 @@ import type { ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
-import type { Workload } from '../shared/kubernetes.js';
+import { componentOf, matches, type Workload } from '../shared/kubernetes.js';
 import { isReverted, type Service, SWITCHED_LABEL } from '../shared/switched-service.js';
-import { componentSubject, type Finding, MISSING_WORKLOAD, NO_MASTER } from './evaluation.js';
-import { applyAgain, componentOf, type ObservedObjects, severityOf } from './objects.js';
+import { componentSubject, type Finding, LONGER_TIMEOUT, MISSING_WORKLOAD, NO_MASTER } from './evaluation.js';
+import { applyAgain, type ObservedObjects, severityOf } from './objects.js';
 import { describePodProblem, isReady, podProblem } from './pod-problem.js';
 
 /** The results of one pod's test connections through the Services, or the reason why the tests could not run. */
@@ -50,9 +50,8 @@ export function* deploymentFindings({ found, pods }: ObservedObjects): Generator
 export function* serviceFindings(topology: string, { found, pods }: ObservedObjects): Generator<Finding> {
   for (const { metadata, spec, status } of found.filter(({ kind }) => kind === 'Service') as Service[]) {
     const { name } = metadata;
-    const selector = Object.entries(spec.selector ?? {});
-    const isSelected = pods.some((pod) => selector.every(([key, value]) => pod.metadata.labels?.[key] === value));
-    if (selector.length === 0 || !isSelected) {
+    const isSelected = pods.some((pod) => matches({ matchLabels: spec.selector }, pod.metadata.labels));
+    if (Object.keys(spec.selector ?? {}).length === 0 || !isSelected) {
       yield {
         kind: 'error',
         message: `Service ${name} has no endpoints, because its selector matches no pod.`,
@@ -91,7 +90,7 @@ export function* connectionFindings(
   if (!seen) return;
   if ('error' in seen) {
     const message = `New connections could not be tested from ${seen.pod}: ${seen.error}`;
-    yield { kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.', about: [seen.pod] };
+    yield { kind: 'unknown', message, fix: LONGER_TIMEOUT, about: [seen.pod] };
     return;
   }
   const failed = seen.tests.filter(({ problem }) => problem !== undefined);
@@ -152,7 +151,7 @@ export async function observeSwitchedServices(
 export function switchedServiceFindings(topology: string, reverted: RevertedServices = []): Finding[] {
   if ('error' in reverted) {
     const message = `The Services could not be listed: ${reverted.error}`;
-    return [{ kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' }];
+    return [{ kind: 'unknown', message, fix: LONGER_TIMEOUT }];
   }
   return reverted.map((name) => ({
     kind: 'error',

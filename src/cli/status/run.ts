@@ -2,13 +2,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ANY_TOPOLOGY, COMPONENT, topologyOf } from '../../contract/labels.js';
 import { alignColumns } from '../../contract/table.js';
 import type { statusCommand } from '../commands/operations.js';
+import { inParallel } from '../shared/collections.js';
 import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
-import { inParallel, Kubectl } from '../shared/kubectl.js';
+import { Kubectl } from '../shared/kubectl.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { CLEAR, onTerminal, print, printable, printBytes, printJson, printResult } from '../shared/terminal.js';
 import { evaluate } from './evaluate.js';
-import type { Evaluation, StatusVerdict } from './evaluation.js';
+import { type Evaluation, LONGER_TIMEOUT, type StatusVerdict } from './evaluation.js';
 import { observe } from './observe.js';
 import { evaluationText } from './table.js';
 
@@ -43,7 +44,7 @@ const EXIT_CODES: Readonly<Record<StatusVerdict, number>> = {
 const WATCH_INTERVAL_MS = 2000;
 
 async function showStatus(target: Target, { json, ...options }: ShowOptions): Promise<number> {
-  const evaluation = evaluate(await observe(target, new Kubectl(target.kubectl), options));
+  const evaluation = evaluate(await observe(target, options));
   printResult(json, evaluation, evaluationText(evaluation));
   return EXIT_CODES[evaluation.verdict];
 }
@@ -53,12 +54,11 @@ async function showStatus(target: Target, { json, ...options }: ShowOptions): Pr
  * printed only when it changes.
  */
 async function watchStatus(target: Target, { json, ...options }: ShowOptions): Promise<never> {
-  const kubectl = new Kubectl(target.kubectl);
   const { signal } = options;
   const live = onTerminal() && !json;
   let before: string | undefined;
   for (;;) {
-    const shown = await observe(target, kubectl, options).then(evaluate, (error: Error) => error);
+    const shown = await observe(target, options).then(evaluate, (error: Error) => error);
     signal.throwIfAborted();
     const text = textOf(shown, json);
     const changed = changeKey(shown) !== before;
@@ -114,8 +114,8 @@ async function showAll(context: string | undefined, { json, ...options }: ShowOp
   const places = new Set(objects.map(({ metadata }) => `${metadata.namespace} ${topologyOf(metadata.labels)}`));
   const rows = await inParallel([...places].sort(), CONCURRENT_TOPOLOGIES, async (place): Promise<Row> => {
     const [namespace = '', name = ''] = place.split(' ');
-    const target = { name, kubectl: { namespace, context } };
-    const evaluation = await observe(target, new Kubectl(target.kubectl), options).then(evaluate, unknown(name));
+    const target = { name, kubectl: new Kubectl({ namespace, context }) };
+    const evaluation = await observe(target, options).then(evaluate, unknown(name));
     options.signal.throwIfAborted();
     return { namespace, ...evaluation };
   });
@@ -131,7 +131,7 @@ function unknown(topology: string) {
     topology,
     verdict: 'unknown',
     servers: [],
-    findings: [{ kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' }],
+    findings: [{ kind: 'unknown', message, fix: LONGER_TIMEOUT }],
   });
 }
 

@@ -1,40 +1,23 @@
 import { alignColumns } from '../../contract/table.js';
 import { memoryText, percentText } from '../../contract/workload.js';
 import { colored } from '../shared/terminal.js';
-import type {
-  Evaluation,
-  Finding,
-  PasswordRow,
-  SentinelRow,
-  ServerRow,
-  StatusVerdict,
-  WorkloadRow,
-} from './evaluation.js';
-import { unstablePasswords } from './pod-findings.js';
+import type { Evaluation, Finding, PasswordRow, SentinelRow, ServerRow, WorkloadRow } from './evaluation.js';
 import { isReceiving } from './transfer.js';
 
-const VERDICT_COLORS = {
-  healthy: 'green',
-  degraded: 'yellow',
-  unhealthy: 'red',
-  unknown: 'yellow',
-} as const satisfies Record<StatusVerdict, string>;
+export const VERDICT_COLORS = { healthy: 'green', degraded: 'yellow', unhealthy: 'red', unknown: 'yellow' } as const;
 
 export function evaluationText(evaluation: Evaluation): string {
   const { topology, verdict, certificateExpires, transfer, backups, servers, sentinels, findings } = evaluation;
-  const passwords = unstablePasswords(evaluation.passwords);
+  const passwords = evaluation.passwords.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
   const label = verdict === 'unknown' ? 'health unknown' : verdict;
-  const roleSummary = roleText(evaluation);
+  const expiry = certificateExpires && `the certificate expires on ${certificateExpires.slice(0, 10)}`;
   return [
-    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], label)}; ${roleSummary}`,
-    ...(certificateExpires === undefined ? [] : [`the certificate expires on ${certificateExpires.slice(0, 10)}`]),
-    ...(transfer === undefined ? [] : [transfer]),
-    ...(evaluation.site ? [evaluation.site.text] : []),
-    ...(backups === undefined ? [] : [backups]),
-    ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADERS, ...servers.map(serverCells)])] : []),
+    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], label)}; ${roleText(evaluation)}`,
+    ...[expiry, transfer, evaluation.site?.text, backups].filter((line) => line !== undefined),
+    ...table(SERVER_HEADERS, servers.map(serverCells)),
     ...workloadTable(servers),
-    ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADERS, ...sentinels.map(sentinelCells)])] : []),
-    ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADERS, ...passwords.flatMap(passwordCells)])] : []),
+    ...table(SENTINEL_HEADERS, sentinels.map(sentinelCells)),
+    ...table(PASSWORD_HEADERS, passwords.flatMap(passwordCells)),
     ...findings.flatMap((finding) => findingLines(finding)),
   ].join('\n');
 }
@@ -55,7 +38,11 @@ const WORKLOAD_HEADERS = ['SERVER', 'MEMORY', 'KEYS', 'CLIENTS', 'COMMANDS/S', '
 /** Returns the table of the servers' workloads after an empty line, or no lines if no agent reports a workload. */
 export function workloadTable(servers: readonly ServerRow[]): string[] {
   const rows = servers.flatMap(({ pod, workload }) => (workload ? [[pod, ...workloadCells(workload)]] : []));
-  return rows.length > 0 ? ['', ...alignColumns([WORKLOAD_HEADERS, ...rows])] : [];
+  return table(WORKLOAD_HEADERS, rows);
+}
+
+function table(headers: string[], rows: readonly string[][]): string[] {
+  return rows.length > 0 ? ['', ...alignColumns([headers, ...rows])] : [];
 }
 
 function workloadCells(workload: WorkloadRow): string[] {

@@ -2,7 +2,6 @@ import type { SwitchoverResult } from '../../contract/switchover.js';
 import type { switchoverCommand } from '../commands/operations.js';
 import { findMaster, findPod, observeRunning, ordinalOf, runInAgent } from '../shared/agents.js';
 import type { OptionsOf } from '../shared/command.js';
-import { Kubectl } from '../shared/kubectl.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { print, printJson, withProgress } from '../shared/terminal.js';
 
@@ -30,8 +29,7 @@ export async function run(operand: string, options: OptionsOf<typeof switchoverC
  * @param to the name or ordinal of the pod to promote
  * @throws Error if the switchover was refused or aborted, or if its result is unknown
  */
-async function switchOver({ name, kubectl: kubectlProps }: Target, to: string | undefined): Promise<SwitchoverSummary> {
-  const kubectl = new Kubectl(kubectlProps);
+async function switchOver({ name, kubectl }: Target, to: string | undefined): Promise<SwitchoverSummary> {
   const pods = await observeRunning(name, kubectl);
   const servers = pods.filter(({ component }) => component === 'server');
   const target = to === undefined ? undefined : findPod(servers, to).name;
@@ -40,7 +38,7 @@ async function switchOver({ name, kubectl: kubectlProps }: Target, to: string | 
   if (target === from) return { from, master: from, writesPausedMs: 0 };
 
   const args = ['switchover', String(epoch), ...(target === undefined ? [] : [String(ordinalOf(target))])];
-  const result = await runInAgent<SwitchoverResult>(kubectl, from, args, SWITCHOVER_TIMEOUT_MS).catch(
+  const result = await runInAgent<SwitchoverResult>(kubectl, from, args, { timeout: SWITCHOVER_TIMEOUT_MS }).catch(
     (error: Error) => {
       throw new Error(`${error.message}\nThe result is unknown. Run status to see which pod is the master.`);
     },

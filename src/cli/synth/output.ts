@@ -16,8 +16,6 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { isGenerated, writtenIds } from '../shared/charts.js';
 import { onExit } from '../shared/interrupt.js';
-import type { ManifestFile } from '../shared/manifests.js';
-import { encode } from '../shared/yaml.js';
 import type { OutputFile } from './forms/form.js';
 
 export interface TopologyFolder {
@@ -26,16 +24,6 @@ export interface TopologyFolder {
   /** The file that the topology comes from, for messages. */
   readonly source: string;
   readonly files: readonly OutputFile[];
-}
-
-export interface WriteOptions {
-  /** The output folder. */
-  readonly output: string;
-  /**
-   * Whether to remove the output of topologies that are not part of this run. The output of TypeScript charts is kept.
-   * @default false
-   */
-  readonly prune?: boolean;
 }
 
 export interface WrittenFolder {
@@ -49,9 +37,10 @@ export interface WrittenFolder {
 
 /**
  * Writes all folders, or none if there is an error.
+ * @param prune whether to remove the output of all other topologies, except that of TypeScript charts
  * @throws Error if a file cannot be written, or if a topology with volumes appears to have been renamed
  */
-export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
+export function writeFolders(folders: readonly TopologyFolder[], output: string, prune: boolean): WrittenFolder[] {
   const transaction = openOutput(output);
   // Defer Ctrl-C, so that it cannot leave partial output. A signal handler runs only after this synchronous work.
   const release = onExit(() => {});
@@ -105,14 +94,6 @@ function changeOfAll(changes: readonly FileChange[]): FileChange {
  */
 export function isCdk8sStream(folder: string): boolean {
   return folder === process.env.CDK8S_OUTDIR && /^cdk8s-\w{6}$/.test(basename(folder)) && existsSync(folder);
-}
-
-/**
- * Writes all objects to one file. `cdk8s synth --stdout` prints several files concurrently and without separators, which
- * gives invalid YAML.
- */
-export function writeStream(folder: string, built: readonly ManifestFile[]): void {
-  writeFileSync(join(folder, 'all.k8s.yaml'), encode(built.flatMap(({ objects }) => objects)));
 }
 
 function openOutput(folder: string): Output {
@@ -186,7 +167,7 @@ export class Output {
       const nested = managed.filter((other) => isInside(other, folder));
       const isOwn = (file: string) => isInside(file, folder) && !nested.some((other) => isInside(file, other));
       const files = filesBelow(this.folder, folder, DEPTH).filter(isOwn);
-      const others = files.filter((file) => this.isLeftOver(file));
+      const others = files.filter((file) => !this.kept.has(file) && isGenerated(readIfExists(join(this.folder, file))));
       this.removals.push(...others);
       return !kept.some(isOwn) && others.length > 0 && others.length === files.length;
     });
@@ -195,11 +176,6 @@ export class Output {
   /** The files that are scheduled for removal and contain `text`. */
   removalsWith(text: string): string[] {
     return this.removals.filter((file) => readIfExists(join(this.folder, file))?.includes(text));
-  }
-
-  private isLeftOver(file: string): boolean {
-    if (this.kept.has(file)) return false;
-    return isGenerated(readIfExists(join(this.folder, file)));
   }
 
   commit(): void {

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { synthCommand } from '../commands/local.js';
 import { CHARTS, DIST } from '../shared/charts.js';
@@ -5,13 +6,13 @@ import { type OptionsOf, UsageError } from '../shared/command.js';
 import { readManifestTexts } from '../shared/manifest-input.js';
 import { type ManifestFile, printWarnings } from '../shared/manifests.js';
 import { colored, printResult } from '../shared/terminal.js';
-import { printObjects } from '../shared/yaml.js';
+import { encode, printObjects } from '../shared/yaml.js';
 import { manifests } from './build.js';
 import { type OutputFormat, objectFiles } from './forms/form.js';
 import type { Format } from './forms/formats.js';
 import { helmFiles } from './forms/helm/chart.js';
 import { kustomizeFiles } from './forms/kustomize.js';
-import { isCdk8sStream, writeFolders, writeStream } from './output.js';
+import { isCdk8sStream, writeFolders } from './output.js';
 
 /** The warning that is printed when the manifests of a topology with volumes are removed. */
 function removalWarning(name: string, path: string): string {
@@ -36,20 +37,17 @@ export async function run(files: readonly string[], options: OptionsOf<typeof sy
   printWarnings(built);
 }
 
-interface WriteRequest {
+interface WriteRequest extends OptionsOf<typeof synthCommand> {
   /** Whether to remove the output of all other topologies. */
   readonly prune: boolean;
-  /** @default - the folder that `cdk8s synth` asks for, or else dist/ */
-  readonly output?: string;
-  readonly format?: Format;
-  readonly split?: boolean;
-  readonly json?: boolean;
 }
 
 /** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
 export async function writeManifests(built: readonly ManifestFile[], request: WriteRequest): Promise<void> {
   const { prune, output = process.env.CDK8S_OUTDIR || DIST, format = 'plain', split = false, json } = request;
-  if (isCdk8sStream(output)) return writeStream(output, built);
+  // `cdk8s synth --stdout` prints several files concurrently and without separators, which gives invalid YAML.
+  if (isCdk8sStream(output))
+    return writeFileSync(join(output, 'all.k8s.yaml'), encode(built.flatMap(({ objects }) => objects)));
   const outputFormat = outputFormatOf(format, split, VERSION);
   const before = built.map(({ id }) => readManifestTexts(join(output, id)));
   const folders = built.map((manifest) => ({
@@ -57,7 +55,7 @@ export async function writeManifests(built: readonly ManifestFile[], request: Wr
     source: manifest.source,
     files: outputFormat(manifest).map(({ path, bytes }) => ({ path: join(dirname(manifest.id), path), bytes })),
   }));
-  const written = writeFolders(folders, { output, prune });
+  const written = writeFolders(folders, output, prune);
   printResult(
     json,
     { files: written },

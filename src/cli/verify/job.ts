@@ -58,13 +58,8 @@ export function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
   return copy;
 }
 
-/** The labels that Kubernetes adds to a Job, which must not be copied to a new Job. */
-const CONTROLLER_LABELS = [
-  'controller-uid',
-  'job-name',
-  'batch.kubernetes.io/controller-uid',
-  'batch.kubernetes.io/job-name',
-];
+/** Matches the labels that Kubernetes adds to a Job, which must not be copied to a new Job. */
+const CONTROLLER_LABEL = /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/;
 
 /**
  * Copies a verification Job under a new name, because a finished Job cannot run again. Annotations are dropped, so that
@@ -94,7 +89,7 @@ export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4
 }
 
 function withoutController(labels: Labels = {}): Labels {
-  return Object.fromEntries(Object.entries(labels).filter(([key]) => !CONTROLLER_LABELS.includes(key)));
+  return Object.fromEntries(Object.entries(labels).filter(([key]) => !CONTROLLER_LABEL.test(key)));
 }
 
 const JOB_POLL_MS = 1000;
@@ -105,7 +100,6 @@ type JobState =
 
 /** Prints the log of a verification Job. If its pod is evicted, continues with the pod that replaces it. */
 export class JobLogFollower {
-  private report?: VerificationReport;
   private readonly printedLines = new Map<string, number>();
   private waitingFor?: string;
 
@@ -138,30 +132,30 @@ export class JobLogFollower {
    * if the Job is retrying in another pod, as it does after an eviction.
    */
   private async readReport(pod: string): Promise<VerificationReport | undefined> {
-    await this.readLog(pod);
+    const report = await this.readLog(pod);
     this.options.signal.throwIfAborted();
-    const { report } = this;
-    this.report = undefined;
     if (report?.verdict !== 'unknown') return report;
     const state = await this.readState();
     return state.phase === 'ended' || state.pod === pod ? report : undefined;
   }
 
   /** Prints a pod's log until it ends. If called again for the same pod, skips the lines that were already printed. */
-  private async readLog(pod: string): Promise<void> {
+  private async readLog(pod: string): Promise<VerificationReport | undefined> {
+    let report: VerificationReport | undefined;
     let count = 0;
     await this.kubectl.attempt(['logs', '--follow', `pod/${pod}`], {
       signal: this.options.signal,
       timeout: Number.POSITIVE_INFINITY,
       onLine: (text) => {
         const event = parseLogLine<VerificationEvent>(text);
-        if (event?.event === 'report') this.report = event.report;
+        if (event?.event === 'report') report = event.report;
         else if (++count > (this.printedLines.get(pod) ?? 0)) {
           this.printedLines.set(pod, count);
           this.options.line(event?.message ?? text);
         }
       },
     });
+    return report;
   }
 
   private async readState(): Promise<JobState> {

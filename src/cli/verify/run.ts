@@ -4,16 +4,17 @@ import { type CheckReport, checkLine, type VerificationReport } from '../../cont
 import type { verifyCommand } from '../commands/operations.js';
 import { EXIT, type OptionsOf } from '../shared/command.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl } from '../shared/kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import { type KubeObject, kubectlName, newestFirst } from '../shared/kubernetes.js';
 import { counted } from '../shared/phrases.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { colored, print, printJson, withProgress } from '../shared/terminal.js';
-import { type Finding, NO_MASTER, rootCauses, withTarget } from '../status/evaluation.js';
+import { NO_MASTER, rootCauses, withTarget } from '../status/evaluation.js';
 import { leftoversIn, objectFindings, observeObjects } from '../status/objects.js';
 import { membersOf } from '../status/observe.js';
 import { podFindings } from '../status/pod-findings.js';
 import { deploymentFindings, serviceFindings } from '../status/routing-findings.js';
+import { VERDICT_COLORS } from '../status/table.js';
 import {
   anotherRun,
   JobLogFollower,
@@ -36,7 +37,6 @@ export interface VerifyOptions {
 export interface VerifyResult {
   /** The name of the verification Job. Undefined if no Job was created because the topology's objects are broken. */
   readonly job?: string;
-  readonly exitCode: number;
   /** The verification's report. @default - the Job ended without a report */
   readonly report?: VerificationReport;
   /** The reason why there is no report. */
@@ -46,16 +46,18 @@ export interface VerifyResult {
 export async function run(operand: string, options: OptionsOf<typeof verifyCommand>): Promise<number> {
   const { json, keep = false, timeout } = options;
   const target = targetOf(operand, options);
-  const { exitCode, report, why, job } = await interruptible((signal) =>
+  const { report, why, job } = await interruptible((signal) =>
     withProgress(json, (line) => verifyInCluster(target, { signal, keep, line, timeout })),
   );
+  const exitCode = report?.exitCode ?? EXIT.unknown;
   if (json) {
     printJson(report ?? { verdict: 'unknown', exitCode, job, error: { message: why } });
   } else if (report) {
-    const color = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const;
     const { topology, verdict, checks, milliseconds } = report;
     const seconds = (milliseconds / 1000).toFixed(1);
-    print(`${topology}: ${colored(color[verdict], verdict)}, ${counted(checks.length, 'check')} in ${seconds} s`);
+    print(
+      `${topology}: ${colored(VERDICT_COLORS[verdict], verdict)}, ${counted(checks.length, 'check')} in ${seconds} s`,
+    );
   } else {
     print(`${target.name}: health unknown: ${why}`);
   }
@@ -68,13 +70,13 @@ export async function run(operand: string, options: OptionsOf<typeof verifyComma
  * @throws Error if the Job could not be created
  */
 async function verifyInCluster(target: Target, options: VerifyOptions): Promise<VerifyResult> {
-  const kubectl = new Kubectl(target.kubectl);
+  const { kubectl } = target;
   const { job, needs } = target.props ? verificationOf(target.props) : await lastVerification(target.name, kubectl);
   const timeout = options.timeout ?? readyTimeoutOf(job);
   const startedAt = new Date();
-  const failed = await checkObjects(target, kubectl, { ...options, timeout, planned: [job, ...needs] });
+  const failed = await checkObjects(target, [job, ...needs], { ...options, timeout });
   for (const { found, fix } of failed) options.line(checkLine('FAIL', 'objects', `${found}\n      to fix: ${fix}`));
-  if (failed.length > 0) return reportOf(target.name, startedAt, failed);
+  if (failed.length > 0) return { report: reportOf(target.name, startedAt, failed) };
   const run = anotherRun(options.timeout === undefined ? job : withReadyTimeout(job, timeout), target.name);
   const missing = await missingOf(needs, kubectl, options.signal);
   const created = [run, ...missing];
@@ -87,28 +89,27 @@ async function verifyInCluster(target: Target, options: VerifyOptions): Promise<
     options.line(`created job/${name}`);
     const { report, why } = await new JobLogFollower(kubectl, name, options).follow();
     if (options.keep) created.length = 0;
-    return { job: name, exitCode: report?.exitCode ?? EXIT.unknown, report, why };
+    return { job: name, report, why };
   } finally {
-    if (created.length > 0) await remove(created, kubectl);
+    const remove = ['delete', ...created.map(kubectlName), '--ignore-not-found', '--wait=false'];
+    if (created.length > 0) await kubectl.run(remove, { uninterruptible: true });
   }
 }
 
-function reportOf(topology: string, startedAt: Date, checks: readonly CheckReport[]): VerifyResult {
+function reportOf(topology: string, startedAt: Date, checks: readonly CheckReport[]): VerificationReport {
   const isUnhealthy = checks.some(({ verdict }) => verdict === 'unhealthy');
-  const exitCode = isUnhealthy ? EXIT.failed : EXIT.unknown;
-  const report: VerificationReport = {
+  return {
     report: 'redis-sentinel-verification',
     version: 1,
     topology,
     mode: 'verify',
     verdict: isUnhealthy ? 'unhealthy' : 'unknown',
-    exitCode,
+    exitCode: isUnhealthy ? EXIT.failed : EXIT.unknown,
     startedAt: startedAt.toISOString(),
     milliseconds: Date.now() - startedAt.getTime(),
     master: null,
     checks,
   };
-  return { exitCode, report };
 }
 
 async function lastVerification(topology: string, kubectl: Kubectl): Promise<Verification> {
@@ -134,36 +135,22 @@ async function missingOf(needs: readonly KubeObject[], kubectl: Kubectl, signal:
   return needs.filter((object) => !existing.includes(kubectlName(object)));
 }
 
-async function remove(objects: readonly KubeObject[], kubectl: Kubectl): Promise<void> {
-  await kubectl.run(['delete', ...objects.map(kubectlName), '--ignore-not-found', '--wait=false'], {
-    uninterruptible: true,
-  });
-}
-
 const OBJECT_POLL_MS = 2000;
-
-export interface ObjectCheckOptions {
-  readonly signal: AbortSignal;
-  /** How long to wait for pods and Secrets that may still appear, in ms. */
-  readonly timeout: number;
-  /** The Job and the objects that will be created with it. */
-  readonly planned: readonly KubeObject[];
-  readonly line: (text: string) => void;
-}
 
 /**
  * Checks the topology's Kubernetes objects from the CLI, because the verification Job has no access to the API server.
+ * @param planned the Job and the objects that will be created with it
  * @returns a failed check for each root cause
  */
 async function checkObjects(
   target: Target,
-  kubectl: Kubectl,
-  { signal, timeout, planned, line }: ObjectCheckOptions,
+  planned: readonly KubeObject[],
+  { signal, timeout, line }: Required<VerifyOptions>,
 ): Promise<CheckReport[]> {
   const began = Date.now();
   let waitingFor: string | undefined;
   for (;;) {
-    const findings = await findProblems(target.name, planned, kubectl, signal);
+    const findings = await findProblems(target, planned, signal);
     const problems = findings.filter(({ kind }) => kind !== 'warning');
     const milliseconds = Date.now() - began;
     if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
@@ -179,12 +166,7 @@ async function checkObjects(
   }
 }
 
-async function findProblems(
-  topology: string,
-  planned: readonly KubeObject[],
-  kubectl: Kubectl,
-  signal: AbortSignal,
-): Promise<Finding[]> {
+async function findProblems({ name: topology, kubectl }: Target, planned: readonly KubeObject[], signal: AbortSignal) {
   const listed = await kubectl.listTopology('pods,statefulsets', topology, { signal });
   const objects = await observeObjects(topology, listed, kubectl, { signal }, planned);
   const { pods, sets } = membersOf(listed);
