@@ -84,8 +84,9 @@ function isolationLoss(topology: TopologyManifest): string {
   // The loss is bounded only if a minority of the pods cannot contain enough replicas for the master to accept writes.
   const largestMinority = Math.ceil(topology.servers / 2) - 1;
   const replicas = Number(topology.setting('MIN_REPLICAS'));
-  if (replicas === 0 || replicas < largestMinority || topology.workload('sentinel')) {
-    return 'up to all writes until the partition heals';
+  if (replicas === 0) return 'all writes until the partition heals';
+  if (replicas < largestMinority || topology.workload('sentinel')) {
+    return 'all writes until the partition heals, if enough replicas are isolated with it';
   }
   return `up to ${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
 }

@@ -1,7 +1,7 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import type { Component } from '../../contract/labels.js';
 import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
-import { roundedSize } from '../shared/phrases.js';
+import { counted, roundedSize } from '../shared/phrases.js';
 import type { DiffFinding, DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { textOf } from './normalize.js';
 import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
@@ -234,19 +234,8 @@ function fieldOf(object: KubeObject, path: string): unknown {
 
 /** The rules for changes to the total CPU, memory and storage requests. */
 export const COST: readonly DiffRule[] = [
-  {
-    area: 'cost',
-    field: 'resources.requests.cpu',
-    read: (topology) => String(sum(topology, (workload) => requested(workload, 'cpu'))),
-    describe: (to, from) => `All pods together request ${to} CPUs instead of ${from}`,
-  },
-  {
-    area: 'cost',
-    field: 'resources.requests.memory',
-    read: (topology) => String(sum(topology, (workload) => requested(workload, 'memory'))),
-    describe: (to, from) =>
-      `All pods together request ${roundedSize(Number(to))} of memory instead of ${roundedSize(Number(from))}`,
-  },
+  requestRule('cpu', (cpus) => (cpus === 0 ? 'no CPU' : counted(cpus, 'CPU')), String),
+  requestRule('memory', (bytes) => (bytes === 0 ? 'no memory' : `${roundedSize(bytes)} of memory`), roundedSize),
   {
     area: 'cost',
     field: 'StatefulSet spec.volumeClaimTemplates',
@@ -255,6 +244,18 @@ export const COST: readonly DiffRule[] = [
       `The total volume size is ${roundedSize(Number(to))} instead of ${roundedSize(Number(from))}`,
   },
 ];
+
+type Formatter = (amount: number) => string;
+
+function requestRule(resource: 'cpu' | 'memory', newText: Formatter, oldText: Formatter): DiffRule {
+  return {
+    area: 'cost',
+    field: `resources.requests.${resource}`,
+    read: (topology) => String(sum(topology, (workload) => requested(workload, resource))),
+    describe: (to, from) =>
+      `All pods together request ${newText(Number(to))} instead of ${from === '0' ? 'none' : oldText(Number(from))}`,
+  };
+}
 
 const add = (one: number, other: number) => one + other;
 

@@ -123,3 +123,14 @@ test('a stopped topology keeps its total volume size', () => {
 test('the commands that add volumes replace the pods in the order of the forecast', () => {
   expect(textOf('profile: cache', 'profile: strict')).toMatch(/delete pod \S+-2.*delete pod \S+-1.*delete pod \S+-0/);
 });
+
+test.each([
+  ['memory: 1Gi', 'servers: 5', 'request 1 CPU instead of 0.6'],
+  ['memory: 1Gi', 'stopped: true', 'request no CPU instead of 0.6'],
+  ['memory: 1Gi', 'stopped: true', 'request no memory instead of'],
+  ['stopped: true', 'memory: 1Gi', 'of memory instead of none'],
+  ['memory: 1Gi', 'profile: cache', 'loses all writes until the partition heals'],
+  ['memory: 1Gi', 'servers: 5', 'loses all writes until the partition heals, if enough replicas are isolated with it'],
+])('the change from %s to %s reads "%s"', (before, after, phrase) => {
+  expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
+});
