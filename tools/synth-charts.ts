@@ -4,7 +4,7 @@
 
 import { basename } from 'node:path';
 import { App } from 'cdk8s';
-import { CHARTS, chartFilesIn, idOf } from '../src/cli/shared/charts.js';
+import { CHARTS, chartFilesIn, idOf, TYPESCRIPT_CHART } from '../src/cli/shared/charts.js';
 import { type ManifestFile, printWarnings } from '../src/cli/shared/manifests.js';
 import { manifestsOf } from '../src/cli/synth/build.js';
 import { writeManifests } from '../src/cli/synth/run.js';
@@ -30,7 +30,7 @@ async function synthesize(file: string): Promise<ManifestFile> {
 async function main(): Promise<void> {
   if (process.argv.length > 2)
     throw new Error('The app takes no arguments. For options, run node build/main.js synth.');
-  const charts = await Promise.all(chartFilesIn(CHARTS, /(?<!\.d|\.test)\.ts$/).map(synthesize));
+  const charts = await Promise.all(chartFilesIn(CHARTS, TYPESCRIPT_CHART).map(synthesize));
   const built = manifestsOf(chartFilesIn(CHARTS), charts);
   if (built.length === 0) throw new Error(`${CHARTS}/ contains no topology. Add a .yaml or a .ts file.`);
   await writeManifests(built, { prune: true });

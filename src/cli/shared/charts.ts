@@ -3,6 +3,8 @@ import { basename, dirname, isAbsolute, join, parse, posix, relative, sep } from
 import { loadTopologies } from '../../topology-file/load.js';
 import { compare } from '../../topology-file/problem.js';
 import { UsageError } from './command.js';
+import { listed } from './phrases.js';
+import { printError } from './terminal.js';
 
 /** The default folder for topology files. */
 export const CHARTS = 'charts';
@@ -14,6 +16,8 @@ export const DIST = 'dist';
  * `_`).
  */
 const IGNORED = /^[._]/;
+
+export const TYPESCRIPT_CHART = /(?<!\.d|\.test)\.ts$/;
 
 /**
  * Whether charts/NAME.ts exists. Such a file is a cdk8s app that writes dist/NAME itself, so the CLI must not change
@@ -83,6 +87,16 @@ export function chartFilesIn(folder: string, pattern = /\.ya?ml$/): string[] {
       const isSearched = belowCharts(folder) !== undefined && !existsSync(join(path, 'Chart.yaml'));
       return isSearched ? chartFilesIn(path, pattern) : [];
     });
+}
+
+/** Warns about the TypeScript charts in the folders of charts/ that the command-line arguments select. */
+export function warnAboutTypeScript(operands: readonly string[]): void {
+  const folders = operands.length === 0 ? [CHARTS] : operands.filter((path) => belowCharts(path) !== undefined);
+  const files = folders.flatMap((folder) => chartFilesIn(folder, TYPESCRIPT_CHART));
+  if (files.length === 0) return;
+  printError(
+    `warning: Skipped ${listed(files)}, because this command reads only YAML. To synthesize a TypeScript chart, import it into a cdk8s app and run 'cdk8s synth'. See docs/library.md#typescript-files-in-charts`,
+  );
 }
 
 /** Lists the base files in a folder or, if it has none, in the nearest folder above it that is still in charts/. */

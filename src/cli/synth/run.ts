@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { synthCommand } from '../commands/local.js';
-import { CHARTS, DIST } from '../shared/charts.js';
+import { CHARTS, DIST, warnAboutTypeScript } from '../shared/charts.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { readManifestTexts } from '../shared/manifest-input.js';
 import { type ManifestFile, printWarnings } from '../shared/manifests.js';
@@ -30,6 +30,7 @@ export async function run(files: readonly string[], options: OptionsOf<typeof sy
       `${what} writes several files, so it cannot be combined with --stdout. Use --output FOLDER instead.`,
     );
   }
+  warnAboutTypeScript(files);
   const built = manifests(files);
   const objects = built.flatMap((manifest) => manifest.objects);
   if (toStdout) printObjects(json, objects);

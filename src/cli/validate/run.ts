@@ -2,6 +2,7 @@ import { INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.j
 import { topologyOf } from '../../contract/labels.js';
 import { type Problem, TopologyFileError } from '../../topology-file/problem.js';
 import type { validateCommand } from '../commands/local.js';
+import { warnAboutTypeScript } from '../shared/charts.js';
 import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
 import { findObject, isServerSet, type KubeObject, referencesOf, templateOf } from '../shared/kubernetes.js';
@@ -48,6 +49,7 @@ async function validated(operands: readonly string[], cluster?: KubectlProps): P
       throw new UsageError('--cluster needs the name of a topology. List them with status -A.');
     return Promise.all(operands.map((operand) => validateRunning(operand, cluster)));
   }
+  warnAboutTypeScript(operands);
   const inputs = operands.map((source) => ({ source, objects: manifestsAt(source) }));
   const files = inputs.filter(({ objects }) => !objects).map(({ source }) => source);
   if (files.length === operands.length) return manifests(files);

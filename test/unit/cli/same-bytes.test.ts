@@ -28,7 +28,10 @@ test('the committed dist/ matches charts/', () => {
   const output = join(folderWith(), 'out');
   cpSync(join(HOME, 'dist'), output, { recursive: true });
   const before = contents(output);
-  expect(run(['synth', '-o', output])).toMatchObject({ status: 0, stderr: '' });
+  expect(run(['synth', '-o', output])).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^warning: Skipped charts\/application\.ts .*\n$/),
+  });
   execFileSync(process.execPath, [join(HOME, 'build/synth-charts.js')], {
     cwd: HOME,
     env: { ...process.env, CDK8S_OUTDIR: output },

@@ -159,12 +159,35 @@ test('rejects a TypeScript chart as an argument', () => {
   expect(stderr).toMatch(/^charts\/application\.ts: this command reads YAML topologies only\./);
 });
 
+const skipped = (files: string) =>
+  `warning: Skipped ${files}, because this command reads only YAML. To synthesize a TypeScript chart, import it into a cdk8s app and run 'cdk8s synth'. See docs/library.md#typescript-files-in-charts\n`;
+
+test.each(['synth', 'validate'])('%s names the TypeScript charts that it skips', (command) => {
+  const cwd = folderWith({
+    ...VALID,
+    'charts/app.ts': '',
+    'charts/team/shop.ts': '',
+    'charts/_helper.ts': '',
+    'charts/app.test.ts': '',
+  });
+  expect(run([command], { cwd })).toMatchObject({
+    status: 0,
+    stderr: skipped('charts/app.ts and charts/team/shop.ts'),
+  });
+  expect(run([command, 'charts/team'], { cwd }).stderr).toContain(skipped('charts/team/shop.ts'));
+  expect(run([command, 'charts/one.yaml'], { cwd })).toMatchObject({ status: 0, stderr: '' });
+});
+
 test('the manifests of a TypeScript chart in charts/ are neither removed nor reported as gone', () => {
   const cwd = folderWith(VALID);
   run(['synth'], { cwd });
   const before = contents(join(cwd, 'dist'));
   renameSync(join(cwd, 'charts/two.yaml'), join(cwd, 'charts/two.ts'));
-  expect(run(['synth'], { cwd })).toEqual({ status: 0, stdout: 'dist/one unchanged\n', stderr: '' });
+  expect(run(['synth'], { cwd })).toEqual({
+    status: 0,
+    stdout: 'dist/one unchanged\n',
+    stderr: skipped('charts/two.ts'),
+  });
   expect(contents(join(cwd, 'dist'))).toEqual(before);
   expect(run(['diff'], { cwd })).toEqual({ status: 0, stdout: 'one: no change\n', stderr: '' });
 });
