@@ -5,8 +5,7 @@
 import { basename } from 'node:path';
 import { App } from 'cdk8s';
 import { CHARTS, chartFilesIn, idOf, TYPESCRIPT_CHART } from '../src/cli/shared/charts.js';
-import { type ManifestFile, printWarnings } from '../src/cli/shared/manifests.js';
-import { manifestsOf } from '../src/cli/synth/build.js';
+import { type ManifestFile, manifestsOf, printWarnings } from '../src/cli/shared/manifests.js';
 import { writeManifests } from '../src/cli/synth/run.js';
 
 async function synthesize(file: string): Promise<ManifestFile> {

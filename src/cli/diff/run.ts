@@ -16,10 +16,9 @@ import {
   topologiesIn,
   withoutNamespace,
 } from '../shared/manifest-input.js';
-import { topologyManifest } from '../shared/manifests.js';
+import { manifests, topologyManifest } from '../shared/manifests.js';
 import { clusterOf } from '../shared/target.js';
 import { printResult } from '../shared/terminal.js';
-import { manifests } from '../synth/build.js';
 import { type Comparison, compare } from './compare.js';
 import { comparisonMarkdown, comparisonText, grouped } from './text.js';
 

@@ -4,8 +4,9 @@ import { RedisSentinel } from '../../constructs/topology/redis-sentinel.js';
 import { topologyWarnings } from '../../constructs/topology/warnings.js';
 import { LAST_CHECKED } from '../../contract/versions/advisories.js';
 import { outdatedImages } from '../../contract/versions/outdated.js';
-import type { LoadedTopology } from '../../topology-file/load.js';
-import { idOf } from './charts.js';
+import { type LoadedTopology, loadTopologies } from '../../topology-file/load.js';
+import { formatLocation, type Problem, TopologyFileError } from '../../topology-file/problem.js';
+import { filesOf, findSources, idOf } from './charts.js';
 import { groupBy } from './collections.js';
 import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import { today } from './phrases.js';
@@ -71,4 +72,74 @@ export function printWarnings(manifests: readonly Pick<ManifestFile, 'source' | 
     const more = others.length > 0 ? ` and ${others.length} more` : '';
     printError(`warning: ${source}${more}: ${image}: ${message} (as known on ${LAST_CHECKED}): ${remedy}`);
   }
+}
+
+/**
+ * Validates topologies and builds their manifests, without writing anything. Both `synth` and `validate` use this.
+ * @param operands Files, folders or names of topologies. If empty, all topologies in charts/.
+ * @throws TopologyFileError if any file is invalid. The error lists all problems in all files.
+ */
+export function manifests(operands: readonly string[]): ManifestFile[] {
+  return manifestsOf(operands.length === 0 ? findSources() : filesOf(operands));
+}
+
+/**
+ * Builds the manifests of topology files, and checks them for conflicts with each other and with `charts`.
+ * @param charts the manifests of TypeScript charts, which are appended to the result
+ */
+export function manifestsOf(files: readonly string[], charts: readonly ManifestFile[] = []): ManifestFile[] {
+  const topologies = loadTopologies(files);
+  const conflicts = findFolderConflicts(topologies);
+  if (conflicts.length > 0) throw new TopologyFileError(conflicts);
+  const built = [...topologies.map(topologyManifest), ...charts];
+  const problems = findCollisions(built);
+  for (const { id, source } of charts) {
+    const overlaps = (other: string) => `${other}/`.startsWith(`${id}/`) || id.startsWith(`${other}/`);
+    const other = built.find((one) => one.source !== source && overlaps(one.id));
+    if (other)
+      problems.push({ file: source, message: `${other.source} has the same output folder. Rename one of the files.` });
+  }
+  if (problems.length > 0) throw new TopologyFileError(problems);
+  return built;
+}
+
+/** Reports topologies whose manifests would go into the same folder, or into a folder that holds other topologies. */
+function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
+  const ids = topologies.map(idOf);
+  return topologies.flatMap((topology, index) => {
+    const id = ids[index] as string;
+    const first = topologies[ids.indexOf(id)] as LoadedTopology;
+    const nested = ids.find((other) => other.startsWith(`${id}/`));
+    if (first === topology && nested === undefined) return [];
+    const fix = first.props.namespace === topology.props.namespace ? '' : ', or move it into a subfolder of charts/';
+    const message =
+      first === topology
+        ? `'name' is '${topology.name}', but a folder with that name already contains the topology ${nested}. Rename the topology or the folder.`
+        : `'name' is '${topology.name}' both here and in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
+    return [{ file: topology.file, position: topology.namePosition, message }];
+  });
+}
+
+/**
+ * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the
+ * other. For example, topologies named `x` and `x-sentinel` can both generate a StatefulSet `x-sentinel`.
+ *
+ * Topologies in different top-level subfolders of charts/ are not compared, because they may be for different clusters.
+ */
+function findCollisions(built: readonly ManifestFile[]): Problem[] {
+  const owners = new Map<string, ManifestFile>();
+  return built.flatMap((manifest) => {
+    const problems = new Map<ManifestFile, Problem>();
+    const environment = manifest.id.slice(0, manifest.id.indexOf('/') + 1);
+    for (const { kind, metadata } of manifest.objects) {
+      const place = metadata.namespace ? `in namespace ${metadata.namespace}` : 'in the same namespace';
+      const object = `${kind} ${metadata.name} ${place}`;
+      const owner = owners.get(environment + object) ?? manifest;
+      owners.set(environment + object, owner);
+      if (owner === manifest || problems.has(owner)) continue;
+      const message = `'${manifest.name}' and '${owner.name}' (in ${owner.source}) both create the ${object}. Change the name or namespace of one of them.`;
+      problems.set(owner, { file: manifest.source, message });
+    }
+    return [...problems.values()];
+  });
 }

@@ -1,11 +1,11 @@
 import type { AgentStatus, MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import type { MoverStatus } from '../../contract/mover.js';
+import type { BridgeStatus } from '../../contract/site.js';
 import type { KubectlProps } from '../shared/kubectl.js';
 import type { BackupsUnreadable, ObservedBackups } from './backups.js';
 import type { ObservedLeftovers, ObservedObjects } from './objects.js';
 import type { PodProblem } from './pod-problem.js';
 import type { ObservedConnections, RevertedServices } from './routing-findings.js';
-import type { ObservedBridge } from './site.js';
 
 export interface ObservedPod {
   readonly name: string;
@@ -53,6 +53,11 @@ export interface Observation {
   /** The current UTC date, as YYYY-MM-DD. */
   readonly day: string;
 }
+
+/**
+ * The status of the bridge (the pod that connects to the other disaster recovery site), or the error from querying it.
+ */
+export type ObservedBridge = BridgeStatus | { readonly error: string };
 
 /** The observed state of a migration or restore. */
 export interface ObservedTransfer extends Pick<MoverStatus, 'phase' | 'text'> {

@@ -14,8 +14,7 @@ import { type ObservedObjects, observeLeftovers, observeObjects } from './object
 import type { Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
 import { isReady, podProblem } from './pod-problem.js';
 import { type ObservedConnections, observeSwitchedServices } from './routing-findings.js';
-import { observeBridge } from './site.js';
-import { incarnationOf, isReceiving, observeTransfer } from './transfer.js';
+import { incarnationOf, isReceiving, observeBridge, observeTransfer } from './transfer.js';
 
 /**
  * The shortest request timeout that `status` uses if `--timeout` is not given. A cluster normally replies within a

@@ -7,10 +7,9 @@ import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
 import type { KubectlProps } from '../shared/kubectl.js';
 import { findObject, isServerSet, type KubeObject, referencesOf, templateOf } from '../shared/kubernetes.js';
 import { manifestsAt, noTopologyIn } from '../shared/manifest-input.js';
-import { type ManifestFile, printWarnings } from '../shared/manifests.js';
+import { type ManifestFile, manifests, printWarnings } from '../shared/manifests.js';
 import { clusterOf, readSummary, runningObjects, summarized, targetOf } from '../shared/target.js';
 import { printJson, printResult } from '../shared/terminal.js';
-import { manifests } from '../synth/build.js';
 
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 

@@ -1,7 +1,12 @@
 import type { Finding } from '../../../src/cli/status/evaluation.js';
 import type { ObservedPod } from '../../../src/cli/status/observation.js';
-import { siteFindings } from '../../../src/cli/status/site.js';
-import { incarnationOf, isReceiving, receivingFindings, transferFindings } from '../../../src/cli/status/transfer.js';
+import {
+  incarnationOf,
+  isReceiving,
+  receivingFindings,
+  siteFindings,
+  transferFindings,
+} from '../../../src/cli/status/transfer.js';
 import type { Topology } from './topology.js';
 import type { World } from './world.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
-import type { ObservedBridge } from '../../../src/cli/status/site.js';
+import type { ObservedBridge } from '../../../src/cli/status/observation.js';
 import { evaluationText } from '../../../src/cli/status/table.js';
 import type { MoverStatus } from '../../../src/contract/mover.js';
 import type { IncarnationStatus } from '../../../src/contract/receiving.js';
