@@ -18,11 +18,6 @@ export interface ReplicaPeer extends SentinelPeer {
   readonly linkUp: boolean;
   /** The host that the replica replicates from. Empty if the Sentinel has not learned it yet. */
   readonly master: string;
-  /**
-   * Set if the Sentinel lists the server as a replica, but the server reports itself as a master.
-   * @default false
-   */
-  readonly reportedMaster?: true;
 }
 
 /** The parsed reply to `SENTINEL MASTER`. */
@@ -44,8 +39,6 @@ export interface SentinelView {
    * reported.
    */
   readonly heardMs: number;
-  /** The age of the oldest `PING` without a reply (`last-ping-sent`), in milliseconds. 0 or -1 if there is none. */
-  readonly pingPendingMs: number;
 }
 
 export interface FullSentinelView extends SentinelView {
@@ -66,7 +59,6 @@ export function viewOf(reply: Reply): SentinelView {
     otherSentinelCount: number('num-other-sentinels'),
     failoverState: fields.get('failover-state') ?? '',
     heardMs: number('last-ok-ping-reply'),
-    pingPendingMs: number('last-ping-sent'),
   };
 }
 
@@ -83,7 +75,6 @@ export function replicaPeers(reply: Reply): ReplicaPeer[] {
     priority: Number(fields.get('slave-priority') ?? -1),
     linkUp: fields.get('master-link-status') === 'ok',
     master: (fields.get('master-host') ?? '').replace('?', ''),
-    ...(fields.get('role-reported') === 'master' && { reportedMaster: true }),
   }));
 }
 

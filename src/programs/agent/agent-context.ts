@@ -15,11 +15,8 @@ export interface AgentContext {
   readonly sentinelPasswords: Passwords;
   /** The pod's certificate. Undefined without TLS. */
   readonly tlsStore?: TlsStore;
-  /**
-   * Maps a member's address to the endpoint to connect to.
-   * @default - connect directly to the given address
-   */
-  readonly endpointOf?: EndpointResolver;
+  /** Maps a member's address to the endpoint to connect to. */
+  readonly endpointOf: EndpointResolver;
   /** Translates between the members' hostnames and IP addresses. */
   readonly memberNames: MemberNames;
   readonly accounts: Accounts;

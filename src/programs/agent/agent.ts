@@ -16,12 +16,13 @@ import { RoleChanger } from './act/role-changer.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
 import { SnapshotConversion } from './act/snapshot-conversion.js';
-import { StaleVotes } from './act/stale-votes.js';
+import { watchStaleVotes } from './act/stale-votes.js';
 import { VolumeFacts } from './act/volume-writes.js';
 import type { AgentContext } from './agent-context.js';
 import { ExporterPasswords } from './auth/exporter.js';
 import { type AgentEvent, event } from './common/events.js';
 import { readText } from './common/files.js';
+import { listenHostOf } from './config/agent-settings.js';
 import { awaitsElection, type Decision } from './decide/agent.js';
 import { mayAdmitClients } from './decide/client-admission.js';
 import type { Memory } from './decide/memory.js';
@@ -32,6 +33,7 @@ import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
 import { hasAddressChanged } from './discovery/dns.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { Periodic } from './drive/periodic.js';
+import type { StaleVotesDriver } from './drive/stale-votes.js';
 import { ExitWatch } from './observe/exit-watch.js';
 import { GatewayMonitor } from './observe/gateway.js';
 import { type IncarnationEndpoint, PodIncarnation } from './observe/incarnation.js';
@@ -78,7 +80,7 @@ export class Agent implements DriverHost {
    * Restarts a Valkey Sentinel that keeps counting old `master_down` votes. Undefined if the pod has no Sentinel or
    * runs Redis, whose Sentinel discards those votes itself.
    */
-  readonly staleVotes?: StaleVotes;
+  readonly staleVotes?: StaleVotesDriver;
   /** Measures clock skew. Undefined in a pod without a server. */
   readonly clockSkew?: ClockSkewMonitor;
   /** Watches the server's memory limit. Undefined in a pod without a server. */
@@ -176,7 +178,7 @@ export class Agent implements DriverHost {
     this.userPasswordRotation =
       userPasswords && new UserPasswordRotation(context, userPasswords, accounts, this.transport);
     if (plan.hasSentinel && settings.engine === 'valkey') {
-      this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, killSentinel);
+      this.staleVotes = watchStaleVotes(context, sentinels, sentinelRuns, killSentinel);
     }
     if (plan.hasServer) {
       this.clockSkew = new ClockSkewMonitor(context, servers);
@@ -271,7 +273,7 @@ export class Agent implements DriverHost {
     return new PeerNetwork({
       topology: `${settings.namespace}/${settings.topology}`,
       port: settings.peerPort,
-      hosts: lower.map((address) => endpointOf?.(address, settings.peerPort).host ?? address),
+      hosts: lower.map((address) => endpointOf(address, settings.peerPort).host),
       detectsNodeLoss: plan.holdsReplies && plan.detectNodeLoss,
       passwords: () => [passwords.used ?? '', ...(passwords.accepted === undefined ? [] : [passwords.accepted])],
       onReport: (report) => this.driver.reportReceived(report),
@@ -288,7 +290,7 @@ export class Agent implements DriverHost {
     this.peerNetwork.start();
     this.watchFiles();
     this.driver.runOnce();
-    if (hasServer) await this.peerNetwork.listen(bind.startsWith('*') ? undefined : bind.split(' ')[0]);
+    if (hasServer) await this.peerNetwork.listen(listenHostOf(bind));
   }
 
   /** Completes the work on the volume that follows the server's exit. Never rejects. */

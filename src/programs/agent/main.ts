@@ -10,7 +10,7 @@ import { collectEvidence } from './commands/diagnose.js';
 import { promote, salvage } from './commands/promote.js';
 import { requestSwitchover } from './commands/switchover.js';
 import { Clock } from './common/clock.js';
-import { event } from './common/events.js';
+import { errorEvent, event } from './common/events.js';
 import { assertStateReadable } from './common/files.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { awaitAddressChange, readFormerAddresses, resolveMembers, writeHosts } from './discovery/dns.js';
@@ -165,7 +165,7 @@ function createDualModeListeners(settings: AgentSettings, agent: Agent): DualMod
 function fail(error: unknown): never {
   const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
   const [, where = ''] = stack.split('\n');
-  log(event('error', {}, `${message} ${where.trim()}`));
+  log(errorEvent(`${message} ${where.trim()}`));
   process.exit(1);
 }
 
@@ -178,6 +178,6 @@ for (const signal of ['SIGTERM', 'SIGINT'] as const)
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 main(process.argv.slice(2)).catch((error: Error) => {
-  log(event('error', {}, error.message));
+  log(errorEvent(error.message));
   process.exit(1);
 });

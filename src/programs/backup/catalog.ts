@@ -4,8 +4,9 @@ import {
   type IncarnationBackups,
   newestFirst,
 } from '../../contract/backups/catalog.js';
+import { textOf } from '../runtime/http.js';
 import { backupNameOf, dumpOf, manifestOf, nameAt, parseManifest, parseTestResult, testOf } from './manifest.js';
-import { type Store, textOf } from './store.js';
+import type { Store } from './store.js';
 
 /** The size limit for downloading a backup's manifest or test result. Valid files have less than 2 KiB. */
 const MAX_JSON_BYTES = 64 * 1024;

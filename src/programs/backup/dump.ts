@@ -6,7 +6,9 @@ import { ByteClient, type Bytes, bufferOf } from '../mover/byte-client.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
 import { crc64 } from '../replication/rdb/checksum.js';
-import { CHECKSUM_BYTES, encodeLength, encodeTime, OPCODE } from '../replication/rdb/format.js';
+import { magicOf } from '../replication/rdb/convert.js';
+import { encodeLength, encodeTime, OPCODE } from '../replication/rdb/format.js';
+import { PAYLOAD_FOOTER_BYTES } from '../replication/rdb/to-commands.js';
 import { SourceLink } from '../replication/source-link.js';
 import type { BackupSource } from './source.js';
 import type { Dump, DumpSource } from './take.js';
@@ -64,10 +66,6 @@ function factsOf(info: Info) {
 // A replica refuses PSYNC while its own replication link is down. Its data does not change in that state, so reading it
 // key by key gives a consistent dump too. This is how a site is backed up that may hold the only copy.
 
-/** A `DUMP` payload ends with the RDB version in two bytes, and a checksum. */
-const FOOTER_BYTES = 2 + CHECKSUM_BYTES;
-/** The first RDB version whose files begin with `VALKEY` instead of `REDIS`. */
-const FIRST_VALKEY_VERSION = 80;
 /** The fields of INFO that stay the same as long as a replica receives nothing. */
 const UNCHANGED_FIELDS = ['run_id', 'master_replid', 'master_repl_offset', 'loading'];
 
@@ -95,8 +93,7 @@ async function* scannedDump(server: Endpoint, before: Info): AsyncGenerator<Buff
 
 async function* records(client: ByteClient, info: Info): AsyncGenerator<Buffer[]> {
   const functions = bufferOf(await client.ask<Bytes>('FUNCTION', 'DUMP'));
-  const version = functions.readUInt16LE(functions.length - FOOTER_BYTES);
-  const magic = `${version < FIRST_VALKEY_VERSION ? 'REDIS0' : 'VALKEY'}${String(version).padStart(3, '0')}`;
+  const version = functions.readUInt16LE(functions.length - PAYLOAD_FOOTER_BYTES);
   const releases = [
     ['redis-ver', info.get('redis_version')],
     ['valkey-ver', info.get('valkey_version')],
@@ -104,7 +101,7 @@ async function* records(client: ByteClient, info: Info): AsyncGenerator<Buffer[]
   const aux = releases.flatMap(([name, value]) =>
     value ? [Buffer.of(OPCODE.aux), encodeString(name), encodeString(value)] : [],
   );
-  yield [Buffer.from(magic), ...aux, functions.subarray(0, -FOOTER_BYTES)];
+  yield [Buffer.from(magicOf(version)), ...aux, functions.subarray(0, -PAYLOAD_FOOTER_BYTES)];
   let count = 0;
   for (const database of keyCounts(info).keys()) {
     yield [Buffer.of(OPCODE.database), encodeLength(database)];
@@ -127,7 +124,7 @@ async function keyRecord(client: ByteClient, key: Bytes): Promise<Buffer[]> {
   if (payload === null) return [];
   const value = bufferOf(payload);
   const expiry = expiresAt < 0 ? [] : [Buffer.of(OPCODE.expiresMs), encodeTime(expiresAt)];
-  return [...expiry, value.subarray(0, 1), encodeString(key), value.subarray(1, -FOOTER_BYTES)];
+  return [...expiry, value.subarray(0, 1), encodeString(key), value.subarray(1, -PAYLOAD_FOOTER_BYTES)];
 }
 
 function encodeString(bytes: Bytes): Buffer {

@@ -10,7 +10,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { type BackupEvent, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { feederOptions } from '../replication/feeder-settings.js';
-import { createLogger } from '../runtime/log.js';
+import { createLogger, withoutRepeats } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
 import { fetchArchiveStatus, serveArchive } from './archive/archive.js';
@@ -119,12 +119,8 @@ async function openBucket() {
 }
 
 function waitForSource<T>(operation: () => Promise<T>): Promise<T> {
-  let previous = '';
-  const onError = ({ message }: Error) => {
-    if (message !== previous) log({ event: 'waiting', message });
-    previous = message;
-  };
-  return retry(operation, { ...SOURCE_RETRY, onError });
+  const report = withoutRepeats((message) => log({ event: 'waiting', message }));
+  return retry(operation, { ...SOURCE_RETRY, onError: ({ message }) => report(message) });
 }
 
 async function main(command = ''): Promise<void> {

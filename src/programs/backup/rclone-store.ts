@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import { pipeline } from 'node:stream/promises';
+import { textOf } from '../runtime/http.js';
 import { retry } from '../runtime/retry.js';
-import { type Store, type StoredFile, textOf } from './store.js';
+import type { Store, StoredFile } from './store.js';
 
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 

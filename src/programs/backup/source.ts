@@ -1,5 +1,4 @@
-import { request as httpRequest } from 'node:http';
-import { hasReadOnlyData, INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
+import { hasReadOnlyData } from '../../contract/receiving.js';
 import type { Address } from '../../redis/address.js';
 import { queryInfo } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
@@ -7,14 +6,11 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
 import { replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
-import { sendRequest } from '../runtime/http.js';
-import { leadingStatus } from '../runtime/leading-status.js';
-import { textOf } from './store.js';
+import { fetchIncarnation, leadingStatus } from '../runtime/leading-status.js';
 
 const REPLY_TIMEOUT_MS = 2000;
 /** A replica that lags more than this is not used. */
 const MAX_LAG_MS = 2000;
-const MAX_STATUS_BYTES = 64 * 1024;
 
 export interface BackupSource {
   /**
@@ -54,7 +50,9 @@ export class SentinelSource implements BackupSource {
 
   async master(): Promise<Endpoint> {
     const { masterName, sentinels, standbyServers = [], agentPort: port } = this.options;
-    const status = await leadingStatus(standbyServers.map(({ host }) => statusAt({ host, port })));
+    const status = await leadingStatus(
+      standbyServers.map(({ host }) => fetchIncarnation({ host, port }, REPLY_TIMEOUT_MS)),
+    );
     const head = standbyServers[status?.head ?? -1];
     if (head && hasReadOnlyData(status)) return this.endpoint(head);
     const discovery = {
@@ -101,13 +99,7 @@ export function activeIncarnation(agents: readonly Address[]): Promise<string> {
 }
 
 async function incarnationAt(agent: Address): Promise<string> {
-  const status = await statusAt(agent);
+  const status = await fetchIncarnation(agent, REPLY_TIMEOUT_MS);
   if ((status?.phase === 'active' || hasReadOnlyData(status)) && status?.id !== undefined) return status.id;
   throw new Error(`The agent at ${agent.host} does not report an active data set yet.`);
-}
-
-async function statusAt({ host, port }: Address): Promise<IncarnationStatus | undefined> {
-  const response = await sendRequest(httpRequest({ host, port, path: INCARNATION_PATH, timeout: REPLY_TIMEOUT_MS }));
-  const text = await textOf(response, MAX_STATUS_BYTES);
-  return response.statusCode === 200 ? (JSON.parse(text) as IncarnationStatus) : undefined;
 }

@@ -19,18 +19,6 @@ export interface Store {
   clear(pattern: string): Promise<void>;
 }
 
-/** Reads a whole stream. @throws Error if it is longer than `maxBytes` */
-export async function textOf(stream: AsyncIterable<Buffer>, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of stream) {
-    bytes += chunk.length;
-    if (bytes > maxBytes) throw new Error(`the file is larger than ${maxBytes} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString();
-}
-
 export function writeJson(store: Store, name: string, value: object): Promise<void> {
   return store.write(name, [Buffer.from(`${JSON.stringify(value, null, 2)}\n`)]);
 }

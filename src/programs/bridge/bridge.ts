@@ -10,7 +10,7 @@ import {
 import type { FeedServerOptions } from '../replication/feed-server.js';
 import { errorCount, NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
 import { prepareReplacement } from '../replication/replace-data.js';
-import type { Logger } from '../runtime/log.js';
+import { type Logger, withoutRepeats } from '../runtime/log.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import { deferred } from '../runtime/task.js';
 import { type LagMemory, withPosition, withSample } from './decide/lag.js';
@@ -60,7 +60,6 @@ export class Bridge {
   private summary: Pick<BridgeStatus, 'state' | 'text'> = { state: 'starting', text: 'Connecting to both sites.' };
   private site?: SiteStatus;
   private lastHead?: number;
-  private heartbeatFailure?: string;
   private lag: LagMemory = { pending: [] };
   private open?: OpenRequest;
   private isStopped = false;
@@ -84,10 +83,13 @@ export class Bridge {
   }
 
   async run(): Promise<void> {
+    const logFailure = withoutRepeats((reason) =>
+      this.log({ event: 'heartbeat-failed', message: `A heartbeat was not written: ${reason}` }),
+    );
     await Promise.all([
       this.repeat('step', () => this.step()),
       this.repeat('poll', () => this.pollPeer()),
-      this.repeat('heartbeat', () => this.beat()),
+      this.repeat('heartbeat', () => this.local.beat().catch(({ message }: Error) => logFailure(message))),
     ]);
     for (const part of [this.peerServer, this.peer, this.local]) part.close();
     this.replication.stop();
@@ -124,14 +126,6 @@ export class Bridge {
 
   private wake(): void {
     for (const name of ['step', 'poll', 'heartbeat']) this.wakeUps.emit(name);
-  }
-
-  private async beat(): Promise<void> {
-    await this.local.beat().catch(({ message }: Error) => {
-      if (message !== this.heartbeatFailure)
-        this.log({ event: 'heartbeat-failed', message: `A heartbeat was not written: ${message}` });
-      this.heartbeatFailure = message;
-    });
   }
 
   private async pollPeer(): Promise<void> {

@@ -4,7 +4,7 @@
 //   node bridge.cjs JSON     sends a BridgeCommand to the bridge in this container, and prints its events
 
 import type { BridgeCommand, BridgeEvent } from '../../contract/site.js';
-import { sendCommand, serveCommands } from '../runtime/command-socket.js';
+import { runOrSendCommand, serveCommands } from '../runtime/command-socket.js';
 import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { Bridge, metricsOf } from './bridge.js';
@@ -32,12 +32,4 @@ async function run(settings: BridgeSettings): Promise<void> {
   await bridge.run();
 }
 
-async function main([command]: readonly string[]): Promise<void> {
-  const settings = readSettings(process.env);
-  await (command === undefined ? run(settings) : sendCommand(settings.socket, 'bridge', command));
-}
-
-main(process.argv.slice(2)).catch((error: Error) => {
-  console.error(error.message);
-  process.exit(2);
-});
+void runOrSendCommand('bridge', readSettings, run);

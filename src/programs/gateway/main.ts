@@ -4,14 +4,7 @@
 import { join } from 'node:path';
 import { GATEWAY_PORT, REDIS_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { DRAIN_PATH, GATEWAY_HEARTBEAT_MS, GATEWAY_HEARTBEAT_PATH, RELAY_ACCESS_FILE } from '../../contract/relay.js';
-import {
-  type HttpExchange,
-  type HttpHandler,
-  metricsReply,
-  probeReply,
-  sendReply,
-  serveHttp,
-} from '../runtime/http.js';
+import { type HttpExchange, type HttpHandler, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { frontMetrics, startFronts } from './front/fronts.js';
@@ -25,16 +18,11 @@ async function main(): Promise<void> {
   const fronts = await startFronts(settings);
   const relay = settings.holdsReplies ? await startRelay(relaySettings(settings), createLogger('gateway')) : undefined;
   const metrics = () => [...frontMetrics(fronts), ...(relay?.metrics() ?? [])];
-  const drain: HttpHandler = ({ response }) => {
-    void relay?.drain().then(() => sendReply(response, { status: 200, body: 'drained' }));
-    return undefined;
+  const post: HttpHandler = (exchange) => {
+    if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
+    if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH) return sendHeartbeats(exchange);
+    return { status: 404, body: 'not found' };
   };
-  const posts = new Map(
-    relay && [
-      [DRAIN_PATH, drain],
-      [GATEWAY_HEARTBEAT_PATH, sendHeartbeats],
-    ],
-  );
   await serveHttp({
     port: GATEWAY_PORT,
     host: settings.bind,
@@ -42,7 +30,7 @@ async function main(): Promise<void> {
       '/livez': () => probeReply(),
       '/metrics': () => metricsReply(renderMetrics('redis_sentinel_gateway_', metrics())),
     },
-    post: (exchange) => (posts.get(exchange.path) ?? (() => ({ status: 404, body: 'not found' })))(exchange),
+    post,
   });
 }
 

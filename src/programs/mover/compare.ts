@@ -157,6 +157,7 @@ function quoted(key: Bytes): string {
  * The number of elements per read. A large value is read in parts, so that it blocks neither the server nor the mover.
  */
 const ELEMENTS_PER_READ = 200;
+const COUNT_OPTION = ['COUNT', String(ELEMENTS_PER_READ)];
 const BYTES_PER_READ = 256 * 1024;
 
 /**
@@ -188,14 +189,7 @@ const READ: Readonly<Record<string, Read>> = {
   ),
   async *stream(server, key) {
     for (let from = '-'; ; ) {
-      const entries = await server.ask<[string, Bytes[]][]>(
-        'XRANGE',
-        key,
-        from,
-        '+',
-        'COUNT',
-        String(ELEMENTS_PER_READ),
-      );
+      const entries = await server.ask<[string, Bytes[]][]>('XRANGE', key, from, '+', ...COUNT_OPTION);
       yield entries;
       const [time, sequence] = entries[ELEMENTS_PER_READ - 1]?.[0].split('-') ?? [];
       if (sequence === undefined) break;
@@ -220,13 +214,7 @@ function scanned(command: string, elementsIn: (flat: Bytes[]) => Reply[]): Read 
   return async function* (server, key) {
     let cursor = '0';
     do {
-      const [next, flat] = await server.ask<[string, Bytes[]]>(
-        command,
-        key,
-        cursor,
-        'COUNT',
-        String(ELEMENTS_PER_READ),
-      );
+      const [next, flat] = await server.ask<[string, Bytes[]]>(command, key, cursor, ...COUNT_OPTION);
       yield elementsIn(flat);
       cursor = next;
     } while (cursor !== '0');

@@ -5,7 +5,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MoverEvent } from '../../contract/mover.js';
-import { sendCommand, serveCommands } from '../runtime/command-socket.js';
+import { runOrSendCommand, serveCommands } from '../runtime/command-socket.js';
 import { serveStatus } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { metricsOf } from './attempt.js';
@@ -33,12 +33,4 @@ async function run(settings: MoverSettings): Promise<void> {
   await mover.run();
 }
 
-async function main([command]: readonly string[]): Promise<void> {
-  const settings = readSettings(process.env);
-  await (command === undefined ? run(settings) : sendCommand(settings.socket, 'mover', command));
-}
-
-main(process.argv.slice(2)).catch((error: Error) => {
-  console.error(error.message);
-  process.exit(2);
-});
+void runOrSendCommand('mover', readSettings, run);

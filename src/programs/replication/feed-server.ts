@@ -9,8 +9,6 @@ import { CommandFramer, type Frame } from './framer.js';
 import { END_MARK_BYTES } from './rdb/format.js';
 import type { Chunks } from './rdb/header.js';
 
-export { emptyDump } from './rdb/format.js';
-
 export interface FeedServerOptions {
   /** The TCP port, or 0 for any free port. */
   readonly port: number;

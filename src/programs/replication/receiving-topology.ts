@@ -153,11 +153,6 @@ export class ReceivingTopology {
 export interface ExpectedCopy {
   /** The position in the replication stream that every server must have reached. */
   readonly position: ReplicationPosition;
-  /**
-   * The number of keys that each server must have at `position`, summed over all databases.
-   * @default - the servers' key counts are only compared with each other
-   */
-  readonly keys?: number;
   /** The result of {@link errorCount} for the head, from before the data was loaded. */
   readonly errors: number;
 }
@@ -243,15 +238,11 @@ function checkCopy(head: Info, infos: readonly (Info | undefined)[], expected: E
       `${failed} replicated commands failed. Search the log of server ${infos.indexOf(head)} for CRITICAL to see them.`,
     );
   }
-  const keys = totalKeys(head);
-  if (expected.keys !== undefined && keys !== expected.keys) {
-    throw new InvalidCopy(`The copy has ${keys} keys instead of ${expected.keys}.`);
-  }
   const counts = (info: Info) => [...keyCounts(info)].map(([database, count]) => `db${database}=${count}`).join(' ');
   for (const [ordinal, info] of infos.entries()) {
     if (!info) continue;
     // While writes continue, only servers at the same offset can be compared.
-    const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
+    const isComparable = info.get('slave_repl_offset') === head.get('slave_repl_offset');
     if (isComparable && counts(info) !== counts(head)) {
       throw new InvalidCopy(
         `The key counts differ: server ${infos.indexOf(head)} has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`,
@@ -260,5 +251,5 @@ function checkCopy(head: Info, infos: readonly (Info | undefined)[], expected: E
     const problem = memoryProblem(dataMemory(info), info);
     if (problem) throw new InvalidCopy(problem);
   }
-  return keys;
+  return totalKeys(head);
 }

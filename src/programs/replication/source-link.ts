@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { encodeCommands } from '../../redis/encode.js';
-import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
+import { authCommand, dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
 import type { ReplicationPosition } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { MalformedData } from './rdb/malformed.js';
@@ -106,10 +106,10 @@ export class SourceLink {
   }
 
   private async handshake(): Promise<void> {
-    const { user, password } = this.source;
+    const auth = authCommand(this.source);
     const { from, dumpOnly } = this.options;
-    if (password !== undefined) {
-      const reply = await this.request('AUTH', ...(user === undefined ? [] : [user]), password);
+    if (auth) {
+      const reply = await this.request(...auth);
       if (reply.startsWith('-') && !/without any password|no password is set/.test(reply)) throw this.refusal(reply);
     }
     await this.request('REPLCONF', 'capa', 'eof', 'capa', 'psync2');

@@ -4,6 +4,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { type LogEvent, type ProgramName, parseLogLine } from '../../contract/log.js';
 import { createLogger, type Logger } from './log.js';
+import type { Environment } from './settings.js';
 
 /**
  * Runs one command, and passes its events to `reply`. Throws if the command fails.
@@ -49,7 +50,7 @@ async function serve<Command>(socket: Socket, reply: Logger<LogEvent>, handler: 
 }
 
 /** Sends a command as JSON, and prints its events. The exit code is 0 only if the command has completed. */
-export async function sendCommand(path: string, program: ProgramName, command: string): Promise<void> {
+async function sendCommand(path: string, program: ProgramName, command: string): Promise<void> {
   process.exitCode = 1;
   const socket = connect(path);
   socket.write(`${command}\n`);
@@ -60,5 +61,21 @@ export async function sendCommand(path: string, program: ProgramName, command: s
     }
   } catch (error) {
     console.error(`The connection to the ${program} failed: ${(error as Error).message}`);
+  }
+}
+
+/** Runs a program. If the command line has a command, sends it to the running program in this container instead. */
+export async function runOrSendCommand<Settings extends { readonly socket: string }>(
+  program: ProgramName,
+  readSettings: (environment: Environment) => Settings,
+  run: (settings: Settings) => Promise<void>,
+): Promise<void> {
+  const command = process.argv[2];
+  try {
+    const settings = readSettings(process.env);
+    await (command === undefined ? run(settings) : sendCommand(settings.socket, program, command));
+  } catch (error) {
+    console.error((error as Error).message);
+    process.exit(2);
   }
 }

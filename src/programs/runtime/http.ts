@@ -1,5 +1,13 @@
 import { once } from 'node:events';
-import { type ClientRequest, createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import {
+  type ClientRequest,
+  createServer,
+  request as httpRequest,
+  type IncomingMessage,
+  type RequestOptions,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { limitConnections } from './connection-limit.js';
 
 export interface HttpReply {
@@ -20,7 +28,7 @@ export interface HttpExchange {
 }
 
 /** Returns the reply, or undefined if the handler writes the response itself. */
-export type HttpHandler = (exchange: HttpExchange) => HttpReply | undefined;
+export type HttpHandler = (exchange: HttpExchange) => HttpReply | Promise<HttpReply> | undefined;
 
 export interface HttpServerOptions {
   readonly port: number;
@@ -56,9 +64,9 @@ const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
 
 export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   const limits = { maxHeaderSize: MAX_HEADER_BYTES, connectionsCheckingInterval: 2 * REQUEST_TIMEOUT_MS };
-  const server = createServer(limits, (request, response) => {
+  const server = createServer(limits, async (request, response) => {
     const [path = '/', query] = (request.url ?? '/').split('?', 2);
-    const reply = route(options, { path, query: new URLSearchParams(query), request, response });
+    const reply = await route(options, { path, query: new URLSearchParams(query), request, response });
     if (reply) sendReply(response, reply);
   });
   // A POST from this pod has no timeout, and is never interrupted.
@@ -72,7 +80,7 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   return server;
 }
 
-function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {
+function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): ReturnType<HttpHandler> {
   const { method, socket } = exchange.request;
   if (method === 'POST' && Object.hasOwn(signedPost, exchange.path)) {
     socket.setTimeout(SIGNED_POST_TIMEOUT_MS);
@@ -88,7 +96,7 @@ function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: Http
   return handler ? handler(exchange) : { status: 404, body: `not found; try ${Object.keys(get).join(', ')}` };
 }
 
-export function sendReply(response: ServerResponse, { status, body, contentType }: HttpReply): void {
+function sendReply(response: ServerResponse, { status, body, contentType }: HttpReply): void {
   response.writeHead(status, { 'Content-Type': contentType ?? 'text/plain; charset=utf-8', Connection: 'close' });
   response.end(body.endsWith('\n') ? body : `${body}\n`);
 }
@@ -124,4 +132,21 @@ export function serveStatus<Status>(port: number, status: () => Status, metricsO
       '/metrics': () => metricsReply(metricsOf(status())),
     },
   });
+}
+
+/** Reads a whole stream. @throws Error if it is longer than `maxBytes` */
+export async function textOf(stream: AsyncIterable<Buffer>, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of stream) {
+    bytes += chunk.length;
+    if (bytes > maxBytes) throw new Error(`the file is larger than ${maxBytes} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+/** Sends a GET request, and returns the response's body, whatever its status code is. */
+export async function fetchText(options: RequestOptions): Promise<string> {
+  return textOf(await sendRequest(httpRequest(options)));
 }

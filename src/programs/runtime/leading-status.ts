@@ -1,4 +1,7 @@
-import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
+import { request } from 'node:http';
+import { headAmong, INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
+import type { Address } from '../../redis/address.js';
+import { sendRequest, textOf } from './http.js';
 
 /**
  * Returns the status of the head's agent, or of any agent that reports a promoted topology. It does not wait for the
@@ -19,4 +22,16 @@ export function leadingStatus(
     });
     void Promise.allSettled(collected).then(() => resolve(undefined));
   });
+}
+
+const MAX_STATUS_BYTES = 64 * 1024;
+
+/** Fetches the status of an agent's data set. Returns undefined if the agent is still starting. */
+export async function fetchIncarnation(
+  { host, port }: Address,
+  timeout: number,
+): Promise<IncarnationStatus | undefined> {
+  const response = await sendRequest(request({ host, port, path: INCARNATION_PATH, timeout }));
+  const text = await textOf(response, MAX_STATUS_BYTES);
+  return response.statusCode === 200 ? (JSON.parse(text) as IncarnationStatus) : undefined;
 }

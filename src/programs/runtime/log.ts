@@ -9,3 +9,12 @@ export function createLogger<Event extends LogEvent>(
 ): Logger<Event> {
   return (event) => void output.write(`${JSON.stringify({ time: new Date().toISOString(), program, ...event })}\n`);
 }
+
+/** Wraps `report` so that it skips a message that equals the previous message. */
+export function withoutRepeats(report: (message: string) => void): (message: string) => void {
+  let previous: string | undefined;
+  return (message) => {
+    if (message !== previous) report(message);
+    previous = message;
+  };
+}

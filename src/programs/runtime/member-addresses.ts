@@ -31,3 +31,9 @@ export function readSavedAddresses(
 export function savedAddressesPath({ runDir }: { readonly runDir: string }): string {
   return join(runDir, 'located');
 }
+
+export function addressesByName(settings: MemberAddresses, resolved: MemberAddresses): Map<string, string> {
+  const pairs = (names: readonly string[], addresses: readonly string[]) =>
+    names.map((name, index): [string, string] => [withoutTrailingDot(name), addresses[index] as string]);
+  return new Map([...pairs(settings.servers, resolved.servers), ...pairs(settings.sentinels, resolved.sentinels)]);
+}

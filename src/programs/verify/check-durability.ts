@@ -9,8 +9,8 @@ import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { queryFullView } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
-import { type CommandTarget, connected, failure } from './connection.js';
-import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
+import { type CommandTarget, checkEachConnection, connected, failure } from './connection.js';
+import { listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /**
@@ -28,23 +28,19 @@ const READS = 20;
 export async function relayAddresses({ settings }: CheckContext): Promise<string> {
   const login = { ...settings, password: settings.sentinelPassword };
   const { fronts = [] } = settings;
-  await checkEach(
-    fronts,
-    (address) =>
-      connected(address, login, async (sentinel) => {
-        const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
-        if ('kind' in view) throw failure(view, sentinel.address);
-        const direct = [
-          ...(view.master.port === RELAY_MASTER_PORT ? [] : [view.master]),
-          ...view.replicas.filter(({ port }) => port !== RELAY_READ_PORT),
-        ];
-        return direct.length === 0 ? undefined : `${sentinel.address} returns ${listed(direct.map(formatAddress))}`;
-      }),
-    {
-      expected: `port ${RELAY_MASTER_PORT} for the master and ${RELAY_READ_PORT} for replicas`,
-      fix: 'wait until the rolling update to the durable profile has replaced every pod',
-    },
-  );
+  const remedy = {
+    expected: `port ${RELAY_MASTER_PORT} for the master and ${RELAY_READ_PORT} for replicas`,
+    fix: 'wait until the rolling update to the durable profile has replaced every pod',
+  };
+  await checkEachConnection(fronts, login, remedy, async (sentinel) => {
+    const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
+    if ('kind' in view) throw failure(view, sentinel.address);
+    const direct = [
+      ...(view.master.port === RELAY_MASTER_PORT ? [] : [view.master]),
+      ...view.replicas.filter(({ port }) => port !== RELAY_READ_PORT),
+    ];
+    return direct.length === 0 ? undefined : `${sentinel.address} returns ${listed(direct.map(formatAddress))}`;
+  });
   return `all ${fronts.length} Sentinels send clients to the relay`;
 }
 
@@ -77,18 +73,14 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
  * if the cluster does not enforce NetworkPolicies.
  */
 export async function noBypass({ survey, settings }: CheckContext): Promise<string> {
-  await checkEach(
-    knownServers(await survey()),
-    (address) =>
-      connected(address, settings, async (server) => {
-        const hosts = directClients(String(await server.ask('CLIENT', 'LIST')));
-        return hosts.length === 0 ? undefined : `${listed(hosts)} connected directly to ${server.address}`;
-      }),
-    {
-      expected: 'every application to connect through the relay',
-      fix: 'if these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service',
-    },
-  );
+  const remedy = {
+    expected: 'every application to connect through the relay',
+    fix: 'if these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service',
+  };
+  await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
+    const hosts = directClients(String(await server.ask('CLIENT', 'LIST')));
+    return hosts.length === 0 ? undefined : `${listed(hosts)} connected directly to ${server.address}`;
+  });
   return 'no application is connected directly to a server';
 }
 

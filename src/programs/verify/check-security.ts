@@ -22,7 +22,7 @@ export async function noPassword(context: CheckContext): Promise<string> {
     expected: "'PONG', because the topology sets no password",
     fix: 'restart that pod to remove the password, and find the client that set it',
   });
-  return summarize(withPassword, withoutPassword);
+  return summarize(withPassword.length, withoutPassword.length);
 }
 
 export async function wrongPassword(context: CheckContext): Promise<string> {
@@ -32,30 +32,20 @@ export async function wrongPassword(context: CheckContext): Promise<string> {
     expected: "the error 'WRONGPASS' from each",
     fix: "restart that pod if ACL LIST shows 'nopass' for its default user",
   });
-  return summarize(withPassword, withoutPassword);
+  return summarize(withPassword.length, withoutPassword.length);
 }
 
-interface Endpoints {
-  readonly withPassword: readonly Address[];
-  readonly withoutPassword: readonly Address[];
-}
-
-async function allEndpoints({ survey, settings }: CheckContext): Promise<Endpoints> {
+async function allEndpoints({ survey, settings }: CheckContext) {
   const { password, sentinelPassword, sentinels } = settings;
   const servers = knownServers(await survey());
-  const ifSet = (secret: string | undefined, endpoints: readonly Address[]) => (secret === undefined ? [] : endpoints);
-  const ifUnset = (secret: string | undefined, endpoints: readonly Address[]) =>
-    secret === undefined ? endpoints : [];
-  return {
-    withPassword: [...ifSet(password, servers), ...ifSet(sentinelPassword, sentinels)],
-    withoutPassword: [...ifUnset(password, servers), ...ifUnset(sentinelPassword, sentinels)],
-  };
+  const withPassword: Address[] = [];
+  const withoutPassword: Address[] = [];
+  (password === undefined ? withoutPassword : withPassword).push(...servers);
+  (sentinelPassword === undefined ? withoutPassword : withPassword).push(...sentinels);
+  return { withPassword, withoutPassword };
 }
 
-function summarize(
-  { length: withPassword }: Endpoints['withPassword'],
-  { length: withoutPassword }: Endpoints['withoutPassword'],
-): string {
+function summarize(withPassword: number, withoutPassword: number): string {
   if (withoutPassword === 0) return `refused on all ${withPassword} servers and Sentinels`;
   const unprotected = `${withoutPassword} servers and Sentinels have no password, as configured`;
   return withPassword === 0 ? `all ${unprotected}` : `refused on ${withPassword}; ${unprotected}`;

@@ -4,8 +4,8 @@ import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
-import { connected } from './connection.js';
-import { checkEach, Unhealthy, Unknown } from './finding.js';
+import { checkEachConnection } from './connection.js';
+import { Unhealthy, Unknown } from './finding.js';
 import { downFlags, knownServers, mastersOf, type Survey } from './survey.js';
 
 /**
@@ -83,17 +83,14 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
       'find the lagging replica with INFO replication on the master, and check its disk and network',
     );
   }
-  await checkEach(
-    await replicas(context),
-    async (address) => {
-      const value = await connected(address, context.settings, (replica) => replica.ask('GET', key));
-      return value === REPLICATED_VALUE ? undefined : `${formatAddress(address)} has ${JSON.stringify(value)}`;
-    },
-    {
-      expected: 'the value that was just written, on each replica',
-      fix: 'check whether that replica has another master or accepts writes',
-    },
-  );
+  const remedy = {
+    expected: 'the value that was just written, on each replica',
+    fix: 'check whether that replica has another master or accepts writes',
+  };
+  await checkEachConnection(await replicas(context), settings, remedy, async (replica) => {
+    const value = await replica.ask('GET', key);
+    return value === REPLICATED_VALUE ? undefined : `${replica.address} has ${JSON.stringify(value)}`;
+  });
   return `a write reached all ${expected} replicas in ${milliseconds} ms`;
 }
 
@@ -101,22 +98,18 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
 export async function readOnlyReplicas(context: CheckContext): Promise<string> {
   const key = context.keys.name('read-only');
   const addresses = await replicas(context);
-  await checkEach(
-    addresses,
-    (address) =>
-      connected(address, context.settings, async (replica) => {
-        const error = await replica.errorOf('SET', key, REPLICATED_VALUE);
-        if (error?.startsWith('READONLY')) return undefined;
-        if (error !== undefined) return `${replica.address} replied '${error}'`;
-        // The key exists only on this replica, so deleting it on the master would not remove it.
-        await replica.ask('DEL', key);
-        return `${formatAddress(address)} accepted a write`;
-      }),
-    {
-      expected: "the error 'READONLY' from each replica",
-      fix: 'run CONFIG SET replica-read-only yes on that replica, and find the client that changed it',
-    },
-  );
+  const remedy = {
+    expected: "the error 'READONLY' from each replica",
+    fix: 'run CONFIG SET replica-read-only yes on that replica, and find the client that changed it',
+  };
+  await checkEachConnection(addresses, context.settings, remedy, async (replica) => {
+    const error = await replica.errorOf('SET', key, REPLICATED_VALUE);
+    if (error?.startsWith('READONLY')) return undefined;
+    if (error !== undefined) return `${replica.address} replied '${error}'`;
+    // The key exists only on this replica, so deleting it on the master would not remove it.
+    await replica.ask('DEL', key);
+    return `${replica.address} accepted a write`;
+  });
   return `all ${addresses.length} replicas refuse writes`;
 }
 
@@ -133,19 +126,15 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
   if (settings.minReplicas > 0) expected.push(['min-replicas-max-lag', settings.maxLagSeconds]);
   const text = expected.map(([name, value]) => `${name} ${value}`).join(', ');
 
-  await checkEach(
-    knownServers(await survey()),
-    (address) =>
-      connected(address, settings, async (server) => {
-        const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));
-        const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
-        if (expected.every(([, value], i) => values[i] === value)) return undefined;
-        return `${expected.map(([name], i) => `${name} ${values[i]}`).join(', ')} on ${formatAddress(address)}`;
-      }),
-    {
-      expected: `${text} on each server`,
-      fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed the configuration`,
-    },
-  );
+  const remedy = {
+    expected: `${text} on each server`,
+    fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed the configuration`,
+  };
+  await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
+    const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));
+    const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
+    if (expected.every(([, value], i) => values[i] === value)) return undefined;
+    return `${expected.map(([name], i) => `${name} ${values[i]}`).join(', ')} on ${server.address}`;
+  });
   return `${text} on each server`;
 }

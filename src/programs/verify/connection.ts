@@ -4,6 +4,7 @@ import { RedisClient } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
+import { checkEach, type Remedy } from './finding.js';
 
 /** A network failure or timeout. Unlike an error reply, it gives no information about the server's configuration. */
 export class NoReply extends Error {}
@@ -82,4 +83,14 @@ export async function withConnection<C extends CommandTarget, T>(
   } finally {
     connection.close();
   }
+}
+
+/** Like `checkEach()`, but passes `check` a new connection to each address. */
+export function checkEachConnection(
+  addresses: readonly Address[],
+  login: CheckLogin,
+  remedy: Remedy,
+  check: (connection: CheckConnection) => Promise<string | undefined>,
+): Promise<void> {
+  return checkEach(addresses, (address) => connected(address, login, check), remedy);
 }

@@ -23,7 +23,7 @@ export function listed(items: readonly string[]): string {
 export async function checkEach<T>(
   items: readonly T[],
   check: (item: T) => Promise<string | undefined>,
-  remedy: { expected: string; fix: string },
+  remedy: Remedy,
 ): Promise<void> {
   const settled = await Promise.allSettled(items.map(check));
   const wrong = settled.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []));
@@ -35,3 +35,6 @@ export async function checkEach<T>(
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** The expected result of a check, and how to fix a deviation. */
+export type Remedy = Pick<Unhealthy, 'expected' | 'fix'>;

@@ -1,17 +1,14 @@
-import { request } from 'node:http';
-import { json } from 'node:stream/consumers';
-import { INCARNATION_PATH, type IncarnationStatus, isSyncedStandby } from '../../contract/receiving.js';
+import { isSyncedStandby } from '../../contract/receiving.js';
 import {
   OPERATION_TIMEOUT_MS,
   POLL_INTERVAL_MS,
   SETTLE_MS,
   WAITING_NOTICE_MS,
 } from '../../contract/verification-limits.js';
-import type { Address } from '../../redis/address.js';
 import type { SentinelPeer } from '../../redis/sentinel.js';
 import { within } from '../../redis/timer.js';
-import { sendRequest } from '../runtime/http.js';
-import { leadingStatus } from '../runtime/leading-status.js';
+import { fetchIncarnation, leadingStatus } from '../runtime/leading-status.js';
+import { withoutRepeats } from '../runtime/log.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { downFlags, mastersOf, type SentinelReplies, type Survey, takeSurvey } from './survey.js';
@@ -160,9 +157,9 @@ export async function waitWhileReceiving(
   // If the agents do not reply, the Sentinels show whether the topology is active. They do not run before
   // the promotion.
   const isActive = async () => mastersOf(await takeSurvey(settings)).length > 0;
-  let reported: string | undefined;
+  const reportChange = withoutRepeats(report);
   for (;;) {
-    const status = await leadingStatus(agents.map(fetchStatus));
+    const status = await leadingStatus(agents.map((agent) => fetchIncarnation(agent, OPERATION_TIMEOUT_MS)));
     if (status ? status.phase === 'active' : await isActive()) return undefined;
     const { load, attached } = status ?? {};
     if (load?.state === 'failed') {
@@ -181,13 +178,7 @@ export async function waitWhileReceiving(
       ? `receiving data: ${progress}`
       : 'the agents do not reply, or have not elected a server to receive the data';
     if (Date.now() >= deadline) throw new Unknown(`not ready (READY_TIMEOUT): ${text}`);
-    if (text !== reported) report(text);
-    reported = text;
+    reportChange(text);
     await pause(POLL_INTERVAL_MS, deadline, stop);
   }
-}
-
-async function fetchStatus(agent: Address): Promise<IncarnationStatus> {
-  const response = await sendRequest(request({ ...agent, path: INCARNATION_PATH, timeout: OPERATION_TIMEOUT_MS }));
-  return (await json(response)) as IncarnationStatus;
 }

@@ -17,7 +17,7 @@ import {
 } from '../../contract/switchover.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
-import { sendRequest } from '../runtime/http.js';
+import { fetchText, sendRequest } from '../runtime/http.js';
 import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey, takeSurvey } from './survey.js';
@@ -79,9 +79,8 @@ async function awaitResult(agent: Address, id: string, stop: AbortSignal): Promi
   const deadline = performance.now() + SWITCHOVER_RESULT_TIMEOUT_MS;
   while (performance.now() < deadline) {
     await sleep(SWITCHOVER_POLL_MS, undefined, { signal: stop });
-    const status = await sendRequest(request({ ...agent, path: '/status', timeout: OPERATION_TIMEOUT_MS }))
-      .then(text)
-      .then(parseAgentStatus, () => undefined);
+    const reply = fetchText({ ...agent, path: '/status', timeout: OPERATION_TIMEOUT_MS });
+    const status = await reply.then(parseAgentStatus, () => undefined);
     const result = status?.switchovers?.find((each) => each.id === id);
     if (result) return result;
   }

@@ -8,7 +8,7 @@ import { heldReplies, noBypass, relayAddresses } from './check-durability.js';
 import { certificates, noPassword, wrongPassword } from './check-security.js';
 import { quorum, sentinelMesh, sentinelsAgree } from './check-sentinels.js';
 import { readOnlyReplicas, replicatedWrite, serverRoles, writeSafety } from './check-servers.js';
-import { ReplyError, withConnection } from './connection.js';
+import { type CommandTarget, ReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
@@ -137,20 +137,16 @@ function verdictOf(error: unknown): Omit<CheckReport, 'name' | 'milliseconds'> {
 async function cleanUp({ client, keys, settings }: CheckContext): Promise<CheckReport | undefined> {
   const left = keys.toDelete;
   if (left.length === 0) return undefined;
-  try {
-    await client.ask('DEL', ...left);
-  } catch {
-    const report = await timedCheck('clean-up', async () => {
-      try {
-        await withConnection(new ApplicationConnection(settings), (second) => second.ask('DEL', ...left));
-        return 'deleted over a second connection';
-      } catch (error) {
-        throw new Unknown(`test keys may remain (${messageOf(error)}). Delete them with DEL ${left.join(' ')}`);
-      }
-    });
-    return report.verdict === 'healthy' ? undefined : report;
-  }
-  return undefined;
+  const report = await timedCheck('clean-up', async () => {
+    const deleteKeys = (connection: CommandTarget) => connection.ask('DEL', ...left);
+    try {
+      await deleteKeys(client).catch(() => withConnection(new ApplicationConnection(settings), deleteKeys));
+      return 'deleted';
+    } catch (error) {
+      throw new Unknown(`test keys may remain (${messageOf(error)}). Delete them with DEL ${left.join(' ')}`);
+    }
+  });
+  return report.verdict === 'healthy' ? undefined : report;
 }
 
 function describe(survey: Survey): string {

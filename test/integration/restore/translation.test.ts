@@ -1,7 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { emptyDump, FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
+import { FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
 import { convertDump } from '../../../src/programs/replication/rdb/convert.js';
+import { emptyDump } from '../../../src/programs/replication/rdb/format.js';
 import { dumpToCommands } from '../../../src/programs/replication/rdb/to-commands.js';
 import { verifyCopy } from '../../../src/programs/replication/receiving-topology.js';
 import { commandTable } from '../../../src/programs/replication/translate-command.js';

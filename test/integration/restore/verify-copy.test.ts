@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { emptyDump, FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
+import { FeedServer, newReplicationId } from '../../../src/programs/replication/feed-server.js';
+import { emptyDump } from '../../../src/programs/replication/rdb/format.js';
 import { verifyCopy } from '../../../src/programs/replication/receiving-topology.js';
 import { startServer } from './support.js';
 

@@ -29,7 +29,6 @@ const SENTINELS: SentinelReplies[] = [0, 1, 2].map((n) => ({
   otherSentinelCount: 2,
   failoverState: '',
   heardMs: 100,
-  pingPendingMs: 0,
   otherSentinels: [0, 1, 2].filter((other) => other !== n).map((other) => up('sentinel', other, 26379)),
   replicas: [1, 2].map((other) => ({ ...up('slave', other, 6379), priority: 100, linkUp: true, master: 's0' })),
   ckquorumReply: 'OK 3 usable Sentinels.',

@@ -44,6 +44,7 @@ export function testContext(
     settings,
     plan,
     memberNames: IDENTITY_NAMES,
+    endpointOf: (host, port) => ({ host, port }),
     passwords,
     sentinelPasswords: passwords,
     accounts: new Accounts(settings, passwords, undefined),

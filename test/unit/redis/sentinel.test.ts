@@ -32,7 +32,6 @@ test('parses the reply to SENTINEL MASTER', () => {
     otherSentinelCount: 2,
     failoverState: '',
     heardMs: 312,
-    pingPendingMs: 12,
   });
   expect(viewOf([...MASTER, 'failover-state', 'wait_start']).failoverState).toBe('wait_start');
 });

@@ -1,5 +1,4 @@
 import { serverInfo } from '../../../redis/info.js';
-import type { Reply } from '../../../redis/outcome.js';
 import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
@@ -7,11 +6,9 @@ import { type AddressRepairMemory, decideAddressRepair, type FormerAddressUse } 
 import type { MemberAddress, ServerInfo } from '../decide/observed-state.js';
 import { isSentinelOutdated } from '../discovery/dns.js';
 import { Periodic } from '../drive/periodic.js';
-import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
 
 const REPAIR_POLL_MS = 1000;
-const REPLY_TIMEOUT_MS = 1000;
 
 export interface AddressRepairHooks {
   /** Whether this agent takes part in a switchover or an election, or has observed a failover. */
@@ -53,14 +50,14 @@ export class AddressRepair {
     const { settings, plan, clock, log } = this.context;
     const own = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
     // With TLS the server announces its name, which does not change.
-    if (!settings.tls) await send(own, 'CONFIG', 'SET', 'replica-announce-ip', plan.me);
+    if (!settings.tls) await own?.replyTo(['CONFIG', 'SET', 'replica-announce-ip', plan.me]);
     const { usage, master } = await this.observe();
     const { orders, memory } = decideAddressRepair(usage, this.memory, clock.now());
     this.memory = memory;
     for (const order of orders) {
       log(event('address-repair', { order, master }));
       if (order === 'restart-sentinel') this.hooks.restartSentinel();
-      else if (order === 'reconnect-to-master') await send(own, 'CLIENT', 'KILL', 'TYPE', 'master');
+      else if (order === 'reconnect-to-master') await own?.replyTo(['CLIENT', 'KILL', 'TYPE', 'master']);
       else this.hooks.reapplyRole();
     }
   }
@@ -92,8 +89,8 @@ export class AddressRepair {
     const { settings, plan, memberNames } = this.context;
     if (!plan.hasSentinel) return undefined;
     const link = this.transport.sentinels.link(plan.nearest);
-    const view = await send(link, 'SENTINEL', 'MASTER', settings.masterName);
-    const replicas = await send(link, 'SENTINEL', 'REPLICAS', settings.masterName);
+    const view = await link?.replyTo(['SENTINEL', 'MASTER', settings.masterName]);
+    const replicas = await link?.replyTo(['SENTINEL', 'REPLICAS', settings.masterName]);
     if (view === undefined || replicas === undefined) return undefined;
     const { host } = viewOf(view).master;
     return {
@@ -104,12 +101,7 @@ export class AddressRepair {
   }
 
   private async info(server: MemberAddress): Promise<ServerInfo | undefined> {
-    const reply = await send(this.transport.servers.link(server), 'INFO', 'replication', 'persistence');
+    const reply = await this.transport.servers.link(server)?.replyTo(['INFO', 'replication', 'persistence']);
     return typeof reply === 'string' ? serverInfo(reply) : undefined;
   }
-}
-
-/** Sends a command and returns the reply, or undefined if the command failed or timed out. */
-async function send(link: Link | undefined, ...command: string[]): Promise<Reply | undefined> {
-  return link?.replyTo(command, REPLY_TIMEOUT_MS);
 }

@@ -1,13 +1,13 @@
-import { statSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
-import { isList, type Outcome } from '../../../redis/outcome.js';
+import { isList } from '../../../redis/outcome.js';
 import { viewOf } from '../../../redis/sentinel.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import type { AgentContext } from '../agent-context.js';
-import { type AgentEvent, event } from '../common/events.js';
+import { type AgentEvent, errorEvent, event } from '../common/events.js';
+import { stampOf } from '../common/files.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import type { SentinelCertificate } from '../decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
@@ -112,7 +112,7 @@ export class CertificateRenewal implements RenewalHost {
       log(event('certificate-renewed', { id: value.id, expires: new Date(value.expiresAt).toISOString() }));
     } catch (error) {
       this.stamp = '';
-      log(event('error', {}, `certificate: ${(error as Error).message}`));
+      log(errorEvent(`certificate: ${(error as Error).message}`));
     }
   }
 
@@ -129,14 +129,11 @@ export class CertificateRenewal implements RenewalHost {
    * Makes the server load the current certificate. All three files are set in one command, so the server loads either
    * all of them or none.
    */
-  loadCertificate(): void {
+  async loadCertificate(): Promise<void> {
     const { plan, log } = this.context;
     const files = Object.entries(certificateFiles(this.tlsStore.config.dir)).flat();
-    const logRefusal = (outcome: Outcome) => {
-      if (outcome.kind !== 'error') return;
-      log(event('error', {}, `the server rejected the new certificate: ${outcome.message}`));
-    };
-    this.transport.servers.link(plan.me)?.ask(['CONFIG', 'SET', ...files], logRefusal, REQUEST_TIMEOUT_MS);
+    const outcome = await this.transport.servers.link(plan.me)?.request(['CONFIG', 'SET', ...files]);
+    if (outcome?.kind === 'error') log(errorEvent(`the server rejected the new certificate: ${outcome.message}`));
   }
 
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void {
@@ -156,7 +153,7 @@ export class CertificateRenewal implements RenewalHost {
   private async askServer(): Promise<string | undefined> {
     const { plan } = this.context;
     const link = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
-    const result = link && (await link.request(['CONFIG', 'GET', 'tls-cert-file'], REQUEST_TIMEOUT_MS));
+    const result = link && (await link.request(['CONFIG', 'GET', 'tls-cert-file']));
     return result?.kind === 'reply' && isList(result.reply) ? certificateIdIn(String(result.reply[1])) : undefined;
   }
 
@@ -166,7 +163,7 @@ export class CertificateRenewal implements RenewalHost {
    */
   private async isOwnAccepted(): Promise<boolean> {
     const { plan, settings, endpointOf } = this.context;
-    if (!plan.hasSentinel || !endpointOf) return true;
+    if (!plan.hasSentinel) return true;
     const endpoint = endpointOf(plan.nearest, settings.sentinelPort);
     return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind !== 'untrusted';
   }
@@ -175,8 +172,8 @@ export class CertificateRenewal implements RenewalHost {
     const link = this.transport.sentinels.link(address);
     if (!link) return { address, healthy: false, away: true };
     const [master, clients] = await Promise.all([
-      link.request(['SENTINEL', 'MASTER', this.context.settings.masterName], REQUEST_TIMEOUT_MS),
-      link.request(['CLIENT', 'LIST'], REQUEST_TIMEOUT_MS),
+      link.request(['SENTINEL', 'MASTER', this.context.settings.masterName]),
+      link.request(['CLIENT', 'LIST']),
     ]);
     if (master.kind === 'untrusted') return { address, healthy: false, untrusted: true };
     if (master.kind !== 'reply') return { address, healthy: false, away: true };
@@ -188,10 +185,7 @@ export class CertificateRenewal implements RenewalHost {
   private readStamp(): string {
     const dir = this.context.settings.tls?.dir ?? '';
     return Object.values(TLS_FILES)
-      .map((name) => {
-        const file = statSync(join(dir, name), { throwIfNoEntry: false });
-        return file ? `${file.ino}:${file.mtimeMs}` : '-';
-      })
+      .map((name) => stampOf(join(dir, name)))
       .join(' ');
   }
 }

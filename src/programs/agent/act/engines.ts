@@ -74,7 +74,7 @@ export class Engines {
     if (token !== undefined) this.sentinel.order('kill', token);
   }
 
-  async startSentinel({ master, ...epochs }: OrderOf<'start-sentinel'>): Promise<void> {
+  async startSentinel({ do: _, ...state }: OrderOf<'start-sentinel'>): Promise<void> {
     const run = this.sentinel.waitingRun;
     if (!run) return;
     const { settings, plan, passwords, sentinelPasswords, accounts, tlsStore } = this.context;
@@ -95,10 +95,7 @@ export class Engines {
       serverLogin: loginOf(settings, 'sentinel', passwords.used),
       sentinelLogin: loginOf(settings, 'sentinel', sentinelPasswords.used),
       tls: tlsStore?.config,
-      master,
-      configEpoch: epochs.configEpoch,
-      leaderEpoch: epochs.leaderEpoch,
-      currentEpoch: epochs.currentEpoch,
+      ...state,
     });
     await Promise.all([
       replaceFileOnDisk(join(dir, 'sentinel.conf'), config),

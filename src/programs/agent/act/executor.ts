@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { blockedSentinels } from '../../../redis/client-list.js';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
-import { event } from '../common/events.js';
+import { errorEvent, event } from '../common/events.js';
 import { remove, writePrivate } from '../common/files.js';
 import type { MemberAddress, OrderResult } from '../decide/observed-state.js';
 import type { Order, VolumeFact } from '../decide/orders.js';
@@ -20,7 +20,6 @@ import type { RoleChanger } from './role-changer.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import { keepDump, keepFiles, type VolumeFacts } from './volume-writes.js';
 
-const COMMAND_TIMEOUT_MS = 1000;
 const ENABLE_AOF = ['CONFIG', 'SET', 'appendonly', 'yes', 'replica-serve-stale-data', 'yes'];
 
 /**
@@ -131,9 +130,8 @@ export class Executor {
   }
 
   private sendToLocal(command: readonly string[], number?: number): void {
-    this.servers
-      .link(this.context.plan.me)
-      ?.ask(command, (outcome) => this.finish(number, resultOf(outcome)), COMMAND_TIMEOUT_MS);
+    const link = this.servers.link(this.context.plan.me);
+    void link?.request(command).then((outcome) => this.finish(number, resultOf(outcome)));
   }
 
   /**
@@ -155,33 +153,20 @@ export class Executor {
 
   private probe(machine: MemberAddress, number: number): void {
     const { endpointOf, settings } = this.context;
-    const { host } = endpointOf?.(machine, settings.sentinelPort) ?? { host: machine };
+    const { host } = endpointOf(machine, settings.sentinelPort);
     probe(host, settings.sentinelPort, (result) => this.results.set(number, result));
   }
 
-  private closeBlockedSentinels(): void {
+  private async closeBlockedSentinels(): Promise<void> {
     const link = this.servers.link(this.context.plan.me);
-    link?.ask(
-      ['CLIENT', 'LIST', 'TYPE', 'normal'],
-      (outcome) => {
-        if (outcome.kind !== 'reply') return;
-        for (const id of blockedSentinels(String(outcome.reply))) {
-          link.ask(['CLIENT', 'KILL', 'ID', id], () => {}, COMMAND_TIMEOUT_MS);
-        }
-      },
-      COMMAND_TIMEOUT_MS,
-    );
+    const clients = await link?.replyTo(['CLIENT', 'LIST', 'TYPE', 'normal']);
+    for (const id of blockedSentinels(String(clients ?? ''))) void link?.request(['CLIENT', 'KILL', 'ID', id]);
   }
 
-  private mark(mark: Mark): void {
+  private async mark(mark: Mark): Promise<void> {
     // A mark must not be written twice, so it is never retried. The PING detects a connection that has just been closed.
-    this.markLink.ask(
-      ['PING'],
-      () => {
-        for (const command of markCommands(mark)) this.markLink.ask(command, () => {}, COMMAND_TIMEOUT_MS);
-      },
-      COMMAND_TIMEOUT_MS,
-    );
+    await this.markLink.request(['PING']);
+    await this.markLink.runAll(markCommands(mark));
   }
 
   /** Runs a job after all earlier jobs that write to the volume. */
@@ -199,6 +184,6 @@ export class Executor {
   }
 
   private failed(what: string, error: Error): void {
-    this.context.log(event('error', {}, `volume: ${what}: ${error.message}`));
+    this.context.log(errorEvent(`volume: ${what}: ${error.message}`));
   }
 }

@@ -1,11 +1,11 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
-import type { Outcome, OutcomeKind } from '../../../redis/outcome.js';
+import type { OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { type Accounts, loginOf } from '../auth/accounts.js';
 import { type MountedPassword, type Passwords, readSecret, type UserPasswords } from '../auth/passwords.js';
-import { type AgentEvent, event } from '../common/events.js';
+import { type AgentEvent, errorEvent, event } from '../common/events.js';
 import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
 import type { PasswordProcess, PasswordStepName } from '../decide/password.js';
 import { PasswordDriver, type PasswordHost, type PasswordReply } from '../drive/password.js';
@@ -86,9 +86,7 @@ export class PasswordRotation implements PasswordHost {
   }
 
   get parts(): PasswordProcess[] {
-    const { hasServer, hasSentinel } = this.plan;
-    const includesServer = hasServer && this.rotated.of !== 'sentinels';
-    return [...(includesServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+    return processesOf(this.plan).filter((part) => part === 'sentinel' || this.rotated.of !== 'sentinels');
   }
 
   now(): number {
@@ -106,7 +104,7 @@ export class PasswordRotation implements PasswordHost {
     } catch {
       const { passwordsDir } = this.context.settings;
       const text = `volume: the passwords in ${passwordsDir} cannot be written, so the previous password stays in use`;
-      this.log(event('error', {}, text));
+      this.log(errorEvent(text));
       return false;
     }
   }
@@ -116,17 +114,10 @@ export class PasswordRotation implements PasswordHost {
   }
 
   apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void {
-    const link = this.linkOf(part);
+    const link = linkTo(this.transport, this.plan, part);
     const commands = this.commands(part, step);
-    if (!link || commands.length === 0) {
-      done(link !== undefined);
-      return;
-    }
-    const kinds: OutcomeKind[] = [];
-    const collect = ({ kind }: Outcome) => {
-      if (kinds.push(kind) === commands.length) done(kinds.every((one) => one === 'reply'));
-    };
-    for (const command of commands) link.ask(command, collect, REQUEST_TIMEOUT_MS);
+    if (link && commands.length > 0) void link.runAll(commands).then(done);
+    else done(link !== undefined);
   }
 
   /**
@@ -151,11 +142,6 @@ export class PasswordRotation implements PasswordHost {
       if (of !== 'sentinels') commands.push(['SENTINEL', 'SET', settings.masterName, 'auth-pass', login('sentinel')]);
     }
     return commands;
-  }
-
-  private linkOf(part: PasswordProcess): Link | undefined {
-    const { plan } = this.context;
-    return part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
   }
 
   askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
@@ -183,19 +169,19 @@ export class PasswordRotation implements PasswordHost {
 
   private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {
     const { settings, endpointOf } = this.context;
-    const endpoint = { ...(endpointOf?.(host, port) ?? { host, port }), ...loginOf(settings, 'agent', password) };
+    const endpoint = { ...endpointOf(host, port), ...loginOf(settings, 'agent', password) };
     return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
   }
 
   askSeesPeerDown(done: (seesDown: boolean) => void): void {
-    const link = this.linkOf('sentinel');
+    const link = linkTo(this.transport, this.plan, 'sentinel');
     if (!link || !this.plan.hasSentinel) {
       done(false);
       return;
     }
     const { masterName } = this.context.settings;
     const flags = async (what: string, read: typeof sentinelPeers) => {
-      const reply = await link.replyTo(['SENTINEL', what, masterName], REQUEST_TIMEOUT_MS);
+      const reply = await link.replyTo(['SENTINEL', what, masterName]);
       return read(reply ?? null).flatMap((peer) => peer.flags);
     };
     const all = [
@@ -237,7 +223,7 @@ export class UserPasswordRotation {
   tick(now: number): number {
     if (this.schedule.startIfDue(now)) {
       this.poll();
-      for (const part of this.parts()) this.apply(part);
+      for (const part of processesOf(this.context.plan)) this.apply(part);
     }
     return this.schedule.due;
   }
@@ -246,7 +232,7 @@ export class UserPasswordRotation {
     const count = this.userPasswords.hashesOf(user).length;
     if (count === 0) return { state: 'missing', text: 'no password' };
     if (count === 1) return { state: 'stable', text: 'one password' };
-    const isPending = this.parts().some((part) => this.pending[part].has(user));
+    const isPending = processesOf(this.context.plan).some((part) => this.pending[part].has(user));
     return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
   }
 
@@ -256,15 +242,13 @@ export class UserPasswordRotation {
       for (const { user, changed, fault } of this.userPasswords.refresh()) {
         this.logProblem(user, fault);
         if (!changed) continue;
-        for (const part of this.parts()) this.pending[part].add(user);
+        for (const part of processesOf(this.context.plan)) this.pending[part].add(user);
         if (this.userPasswords.hashesOf(user).length > 1)
           log(event('user-password-changed', { user, accepted: 'both' }));
       }
     } catch {
       log(
-        event(
-          'error',
-          {},
+        errorEvent(
           `volume: the passwords in ${settings.passwordsDir} cannot be written, so the previous passwords stay in use`,
         ),
       );
@@ -281,25 +265,23 @@ export class UserPasswordRotation {
     this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
   }
 
-  private parts(): PasswordProcess[] {
-    const { hasServer, hasSentinel } = this.context.plan;
-    return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
-  }
-
   /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
   private apply(part: PasswordProcess): void {
-    const { plan } = this.context;
-    const link = part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
+    const link = linkTo(this.transport, this.context.plan, part);
     for (const user of this.pending[part]) {
       const command = this.accounts.userPasswordCommand(user);
-      link?.ask(
-        command,
-        ({ kind }) => {
-          if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
-            this.pending[part].delete(user);
-        },
-        REQUEST_TIMEOUT_MS,
-      );
+      void link?.request(command).then(({ kind }) => {
+        if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
+          this.pending[part].delete(user);
+      });
     }
   }
+}
+
+function processesOf({ hasServer, hasSentinel }: PodConfig): PasswordProcess[] {
+  return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+}
+
+function linkTo({ servers, sentinels }: SocketTransport, plan: PodConfig, part: PasswordProcess): Link | undefined {
+  return part === 'server' ? servers.link(plan.me) : sentinels.link(plan.nearest);
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { RELAY_ACCESS_FILE, type RelayAccess } from '../../../contract/relay.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
-import { event } from '../common/events.js';
+import { errorEvent } from '../common/events.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { bindOf } from '../tls/transition.js';
@@ -30,7 +30,7 @@ export class RelayAccessWriter {
       this.written = text;
       return Infinity;
     } catch (error) {
-      this.context.log(event('error', {}, `volume: cannot write ${path}: ${(error as Error).message}`));
+      this.context.log(errorEvent(`volume: cannot write ${path}: ${(error as Error).message}`));
       this.retryAt = now + WRITE_RETRY_MS;
       return this.retryAt;
     }

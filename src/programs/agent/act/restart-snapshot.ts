@@ -1,6 +1,6 @@
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseInfo, type ReplicationPosition } from '../../../redis/info.js';
+import { parseInfo, positionIn, type ReplicationPosition } from '../../../redis/info.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
@@ -9,7 +9,6 @@ import { noteNoSnapshot, noteSnapshot } from '../observe/restart-note.js';
 import type { ServerConnections } from '../observe/transport.js';
 import type { Lifecycle } from './lifecycle.js';
 
-const COMMAND_TIMEOUT_MS = 1000;
 const MIB = 2 ** 20;
 /**
  * Matches the INFO of a server that has or had hash fields with a TTL. A restarted server may resume only if it gets the
@@ -76,15 +75,11 @@ export class RestartSnapshot {
       return `a snapshot needs up to ${Math.ceil(needed)} MiB, but the volume has ${Math.floor(free)} MiB free. Enlarge the volume`;
     const outcome = await this.send(['CONFIG', 'SET', 'shutdown-on-sigterm', 'save']);
     if (outcome.kind !== 'reply') return `CONFIG SET failed: ${describe(outcome)}`;
-    const position = { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
-    this.requested = { token, position };
+    this.requested = { token, position: positionIn(info) };
     return undefined;
   }
 
-  private send(command: readonly string[]): Promise<Outcome> {
-    const link = this.servers.link(this.context.plan.me);
-    return new Promise((resolve) =>
-      link ? link.ask(command, resolve, COMMAND_TIMEOUT_MS) : resolve({ kind: 'silent', afterMs: 0 }),
-    );
+  private async send(command: readonly string[]): Promise<Outcome> {
+    return this.servers.link(this.context.plan.me)?.request(command) ?? { kind: 'silent', afterMs: 0 };
   }
 }

@@ -10,11 +10,11 @@ import type { Order } from '../decide/orders.js';
 import { Link } from '../observe/link.js';
 import { serverLink } from '../observe/transport.js';
 import { CLOSED_PORT } from '../render/redis-conf.js';
-import { resultOf } from './result-of.js';
 
 /** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
 const LOCAL_USER = 'agent:local';
 const LOCAL_PERMISSIONS = '-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client';
+const REPLICA_PERMISSIONS = ['+ping', '+psync', '+sync', '+replconf'];
 const PASSWORD_FILE = 'local-password';
 /** A role change can wait for two slow fsyncs. */
 const COMMAND_TIMEOUT_MS = 3000;
@@ -100,33 +100,12 @@ export class RoleChanger {
       one === undefined ? [] : [one, derivedPassword(one, 'replication')],
     );
     const logins = passwords.length > 0 ? passwords.map((one) => `#${hashOf(one)}`) : ['nopass'];
-    return [
-      'ACL',
-      'SETUSER',
-      replicaUser(epoch),
-      'on',
-      'resetpass',
-      ...logins,
-      '+ping',
-      '+psync',
-      '+sync',
-      '+replconf',
-    ];
+    return ['ACL', 'SETUSER', replicaUser(epoch), 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS];
   }
 
   private send(commands: readonly Command[], done: (result: OrderResult) => void): void {
     // A stalled server may still have an older change in the socket of an earlier connection or agent process.
     const all = [['CLIENT', 'KILL', 'USER', LOCAL_USER, 'SKIPME', 'yes'], ...commands];
-    const results: OrderResult[] = [];
-    for (const command of all) {
-      this.link.ask(
-        command,
-        (outcome) => {
-          if (results.push(resultOf(outcome)) === all.length)
-            done(results.every((one) => one === 'done') ? 'done' : 'failed');
-        },
-        COMMAND_TIMEOUT_MS,
-      );
-    }
+    void this.link.runAll(all, COMMAND_TIMEOUT_MS).then((isDone) => done(isDone ? 'done' : 'failed'));
   }
 }

@@ -4,10 +4,8 @@ import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
-import type { OutcomeCallback } from '../observe/link.js';
 import type { SentinelConnections } from '../observe/transport.js';
 
-const COMMAND_TIMEOUT_MS = 1000;
 /** The timeout for commands that make a Sentinel save its configuration file. */
 const ANNOUNCE_TIMEOUT_MS = 2000;
 /** The epoch in a vote request that only reads a Sentinel's last vote. A Sentinel never votes in epoch 0. */
@@ -45,14 +43,14 @@ export class SentinelOrders {
     for (const [ordinal, address] of plan.sentinels.entries()) {
       const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
       const message = this.hello(address, sender, master, epoch);
-      this.send(address, ['PUBLISH', '__sentinel__:hello', message], () => {}, ANNOUNCE_TIMEOUT_MS);
+      void this.sentinels.link(address)?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
     }
   }
 
   setDownAfter(ms: number): void {
     const { settings, plan } = this.context;
     const command = ['SENTINEL', 'SET', settings.masterName, 'down-after-milliseconds', String(ms)];
-    this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
+    void this.sentinels.link(plan.nearest)?.request(command);
   }
 
   /**
@@ -66,7 +64,7 @@ export class SentinelOrders {
     // none.
     const toSentinels = ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login(sentinelPasswords.used)];
     const toServers = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', login(passwords.used)];
-    for (const command of [toSentinels, toServers]) this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
+    void this.sentinels.link(plan.nearest)?.runAll([toSentinels, toServers]);
   }
 
   private askForLeader(epoch: number, id: string, order: number): void {
@@ -75,25 +73,19 @@ export class SentinelOrders {
       // A Sentinel votes only if the request names the master that it monitors.
       const view = this.seen.get(address)?.view;
       const master = view?.monitored ?? view?.master ?? plan.me;
-      const ask = (port: number) => {
+      const ask = async (port: number): Promise<void> => {
         const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
-        const vote: OutcomeCallback = (outcome) => {
-          const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
-          // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
-          // relay's port instead of the monitored one.
-          if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
-          const seen = this.seen.get(address);
-          if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
-          changed();
-        };
-        this.send(address, command, vote, ANNOUNCE_TIMEOUT_MS);
+        const reply = await this.sentinels.link(address)?.replyTo(command, ANNOUNCE_TIMEOUT_MS);
+        const [, leader, leaderEpoch] = reply && isList(reply) ? reply : [];
+        // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
+        // relay's port instead of the monitored one.
+        if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
+        const seen = this.seen.get(address);
+        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
+        changed();
       };
-      ask(this.sentinels.reportedBy(address).port || settings.redisPort);
+      void ask(this.sentinels.reportedBy(address).port || settings.redisPort);
     }
-  }
-
-  private send(address: MemberAddress, command: readonly string[], done: OutcomeCallback, timeoutMs: number): void {
-    this.sentinels.link(address)?.ask(command, done, timeoutMs);
   }
 
   /**
@@ -104,12 +96,8 @@ export class SentinelOrders {
     const { settings, plan, memberNames } = this.context;
     const reported = this.sentinels.reportedBy(to).master;
     const { masterName, redisPort, sentinelPort } = settings;
-    const from = [
-      memberNames.like(reported, plan.sentinels[sender] as MemberAddress),
-      sentinelPort,
-      plan.sentinelIds[sender],
-      epoch,
-    ];
+    const host = memberNames.like(reported, plan.sentinels[sender] as MemberAddress);
+    const from = [host, sentinelPort, plan.sentinelIds[sender], epoch];
     return [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
   }
 }

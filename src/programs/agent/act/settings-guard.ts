@@ -6,7 +6,7 @@ import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
-import { type AgentEvent, event } from '../common/events.js';
+import { type AgentEvent, errorEvent, event } from '../common/events.js';
 import type { MasterView } from '../decide/observed-state.js';
 import {
   changedSettings,
@@ -79,7 +79,7 @@ export class SettingsGuard {
   tick(now: number): number {
     if (this.checks.startIfDue(now)) {
       Promise.all([this.checkServer(), this.checkSentinel()]).catch((error: Error) =>
-        this.host.log(event('error', {}, `restoring settings: ${error.message}`)),
+        this.host.log(errorEvent(`restoring settings: ${error.message}`)),
       );
     }
     return this.checks.due;
@@ -119,11 +119,8 @@ export class SettingsGuard {
           return true;
         });
       }
-      await this.restore(
-        link,
-        ['SENTINEL', 'SET', settings.masterName],
-        changedSettings(this.expectedSentinel, fields),
-      );
+      const changed = changedSettings(this.expectedSentinel, fields);
+      await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
       if (fields.get('flags')?.includes('s_down')) await this.checkSentinelPassword(link);
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.
@@ -147,7 +144,7 @@ export class SettingsGuard {
     if (password === undefined || valid.some((one) => one !== undefined && [one, quoted(one)].includes(found))) return;
     const command = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', password];
     const change = { setting: 'auth-pass', found: 'another password', expected: "the topology's password" };
-    await this.handle(change, async () => (await link.request(command, COMMAND_TIMEOUT_MS)).kind === 'reply');
+    await this.handle(change, () => link.runAll([command], COMMAND_TIMEOUT_MS));
   }
 
   /**
@@ -174,9 +171,7 @@ export class SettingsGuard {
 
   private async restore(link: Link, command: readonly string[], changed: readonly ChangedSetting[]): Promise<void> {
     for (const change of changed) {
-      const set = async () =>
-        (await link.request([...command, change.setting, change.expected], COMMAND_TIMEOUT_MS)).kind === 'reply';
-      await this.handle(change, set);
+      await this.handle(change, () => link.runAll([[...command, change.setting, change.expected]], COMMAND_TIMEOUT_MS));
     }
   }
 

@@ -26,22 +26,16 @@ export class SnapshotConversion {
 
   /** Performs the next step if one is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (this.checks.startIfDue(now) && this.isLoaded() && this.volume.isConverting) this.advance();
+    if (this.checks.startIfDue(now) && this.isLoaded() && this.volume.isConverting) void this.advance();
     return this.checks.due;
   }
 
-  private advance(): void {
+  private async advance(): Promise<void> {
     const { context, volume } = this;
     const link = this.servers.link(context.plan.me);
     // The server refuses this command while it is saving, which is harmless.
-    if (!volume.hasSnapshot) link?.ask(['BGSAVE'], () => {}, COMMAND_TIMEOUT_MS);
-    else
-      link?.ask(
-        ['CONFIG', 'SET', 'appendonly', 'no'],
-        (outcome) => {
-          if (outcome.kind === 'reply') this.enqueue(() => volume.finishConversion());
-        },
-        COMMAND_TIMEOUT_MS,
-      );
+    if (!volume.hasSnapshot) await link?.request(['BGSAVE'], COMMAND_TIMEOUT_MS);
+    else if (await link?.replyTo(['CONFIG', 'SET', 'appendonly', 'no'], COMMAND_TIMEOUT_MS))
+      this.enqueue(() => volume.finishConversion());
   }
 }

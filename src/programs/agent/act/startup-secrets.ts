@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { NO_SECRET, Passwords, readSecret } from '../auth/passwords.js';
-import { event } from '../common/events.js';
+import { errorEvent } from '../common/events.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { log, type WaitTracker } from '../report/log.js';
 import { certificateRequirements, dialsTls, isValidFor, readCertificate, TlsStore } from '../tls/tls-store.js';
@@ -28,12 +29,9 @@ export async function awaitPassword(
     const secret = readSecret(file);
     const passwords = Passwords.load(settings.passwordsDir, secret, name);
     if (passwords) return passwords;
-    waiting.set(
-      'agent',
-      secret.missing ? NO_SECRET : `password: ${secret.fault}`,
-      secret.missing ? 'waiting' : 'error',
-    );
-    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
+    if (secret.missing) waiting.set('agent', NO_SECRET);
+    else waiting.set('agent', `password: ${secret.fault}`, 'error');
+    await sleep(SECRET_RETRY_MS);
   }
 }
 
@@ -50,15 +48,11 @@ export async function awaitCertificate(settings: AgentSettings, waiting: WaitTra
       const exporterCannotConnect = settings.exporter !== undefined && dialsTls(settings) && !isValidFor(value, local);
       if (exporterCannotConnect)
         log(
-          event(
-            'error',
-            {},
-            `certificate: it does not include ${local}, so this pod's exporter cannot connect to the server`,
-          ),
+          errorEvent(`certificate: it does not include ${local}, so this pod's exporter cannot connect to the server`),
         );
       return new TlsStore({ tls, runDir, local }, value);
     }
     waiting.set('agent', `tls: ${fault}`, missing ? 'waiting' : 'error');
-    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
+    await sleep(SECRET_RETRY_MS);
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { get } from 'node:http';
-import { type AgentEvent, event } from '../common/events.js';
+import { request } from 'node:http';
+import { sendRequest } from '../../runtime/http.js';
+import { type AgentEvent, errorEvent } from '../common/events.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { dialsTls } from '../tls/tls-store.js';
@@ -52,7 +53,7 @@ export class ExporterPasswords {
         this.written = wanted;
         this.needsReload = true;
       }
-      if (this.needsReload) this.reload(exporter.port);
+      if (this.needsReload) void this.reload(exporter.port);
     }
     return isNew || this.needsReload ? this.triedAt + RELOAD_RETRY_MS : Infinity;
   }
@@ -70,27 +71,15 @@ export class ExporterPasswords {
     return JSON.stringify(Object.fromEntries(entries));
   }
 
-  private reload(port: number): void {
+  private async reload(port: number): Promise<void> {
     if (this.isReloading) return;
     this.isReloading = true;
     const { written } = this;
-    const onReloaded = (done: boolean) => {
-      this.isReloading = false;
-      if (done && written === this.written) this.needsReload = false;
-    };
-    const request = get({
-      host: this.settings.local,
-      port,
-      path: RELOAD_PATH,
-      timeout: RELOAD_TIMEOUT_MS,
-      agent: false,
-    });
-    request.once('timeout', () => request.destroy(new Error('no reply')));
-    request.once('error', () => onReloaded(false));
-    request.once('response', (response) => {
-      response.resume();
-      onReloaded(response.statusCode === 200);
-    });
+    const options = { host: this.settings.local, port, path: RELOAD_PATH, timeout: RELOAD_TIMEOUT_MS, agent: false };
+    const response = await sendRequest(request(options)).catch(() => undefined);
+    response?.resume();
+    this.isReloading = false;
+    if (response?.statusCode === 200 && written === this.written) this.needsReload = false;
   }
 }
 
@@ -99,7 +88,7 @@ function write(path: string, text: string, log: (event: AgentEvent) => void): bo
     replaceFile(path, text);
     return true;
   } catch {
-    log(event('error', {}, `volume: ${path} cannot be written, so the exporter keeps using the previous passwords`));
+    log(errorEvent(`volume: ${path} cannot be written, so the exporter keeps using the previous passwords`));
     return false;
   }
 }

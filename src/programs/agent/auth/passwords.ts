@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { linkSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readText, remove, replaceFile, writePrivate } from '../common/files.js';
+import { createFile, readText, replaceFile } from '../common/files.js';
 
 /** A password read from a mounted Secret, or the reason why it cannot be used. */
 export interface MountedPassword {
@@ -66,17 +66,8 @@ export class Passwords {
     const stored = readText(path);
     if (stored) return new Passwords(path, parse(stored));
     if (secret.value === undefined) return undefined;
-    // The `promote` subcommand can get here at the same time. Linking fails if the file exists, so the first process
-    // wins.
-    const draft = `${path}.${process.pid}`;
-    writePrivate(draft, format([secret.value]));
-    try {
-      linkSync(draft, path);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    } finally {
-      remove(draft);
-    }
+    // The `promote` subcommand can get here at the same time. The first process wins.
+    createFile(path, format([secret.value]));
     return new Passwords(path, parse(readText(path) ?? format([secret.value])));
   }
 

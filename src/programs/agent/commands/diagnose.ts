@@ -10,7 +10,7 @@ import {
 } from '../../../contract/evidence.js';
 import { clientsIn, connectionsByHost, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
 import { Connection } from '../../../redis/connection.js';
-import { type Info, numberIn, pairsIn, parseInfo } from '../../../redis/info.js';
+import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import { listedUsers, loginOf } from '../auth/accounts.js';
@@ -160,9 +160,7 @@ const MAX_NAME_LENGTH = 120;
  * `SCAN` visits keys in hash order, so a partial scan is a random sample. Keys whose names are not UTF-8 are skipped.
  */
 async function scanKeys(send: Send, info: Info, durationMs: number): Promise<KeyScan> {
-  const databases = [...info].flatMap(([name, value]) =>
-    /^db\d+$/.test(name) ? [{ db: Number(name.slice(2)), keys: numberIn(pairsIn(value), 'keys', 0) }] : [],
-  );
+  const databases = [...keyCounts(info)].map(([db, keys]) => ({ db, keys }));
   const tally = new KeyTally();
   const end = performance.now() + durationMs;
   let isComplete = true;
@@ -181,7 +179,7 @@ async function scanKeys(send: Send, info: Info, durationMs: number): Promise<Key
     } while (cursor !== '0' && performance.now() < deadline);
     isComplete &&= cursor === '0';
   }
-  return { ...tally.result, total: databases.reduce((sum, { keys }) => sum + keys, 0), isComplete };
+  return { ...tally.result, total: totalKeys(info), isComplete };
 }
 
 function shortName(key: string): string {

@@ -169,12 +169,10 @@ async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolea
  */
 function endpointResolverOf(settings: AgentSettings, addresses: MemberAddresses): EndpointResolver {
   const { tls, runDir, local } = settings;
-  const plain: EndpointResolver = (host, port) => ({ host, port });
-  if (!tls) return plain;
+  if (!tls) return endpointResolver(settings, undefined, addresses);
   const { value, fault } = readCertificate(tls.dir, certificateRequirements(settings, tls));
   if (!value) throw new Error(`tls: ${fault}. Nothing was done.`);
-  const endpointOf = endpointResolver(settings, new TlsStore({ tls, runDir, local }, value), addresses);
-  return endpointOf ?? plain;
+  return endpointResolver(settings, new TlsStore({ tls, runDir, local }, value), addresses);
 }
 
 const SALVAGE_OPTIONS = ['--apply', '--stop-at-damage'];

@@ -21,3 +21,7 @@ export function formatEvent({ name, fields, text }: AgentEvent): string {
   if (text === '') return line;
   return /^[:;,]/.test(text) ? line + text : `${line} ${text}`;
 }
+
+export function errorEvent(text: string): AgentEvent {
+  return event('error', NO_FIELDS, text);
+}

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, linkSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { access, constants, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -112,4 +113,25 @@ export function remove(path: string): void {
 
 export function writePrivate(path: string, text: string): void {
   writeFileSync(path, text, { mode: PRIVATE_MODE });
+}
+
+/** Creates a file atomically, with its content. Returns false if the file exists, so the first of several processes wins. */
+export function createFile(path: string, text: string): boolean {
+  const draft = `${path}.${randomUUID()}`;
+  writePrivate(draft, text);
+  try {
+    linkSync(draft, path);
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    return false;
+  } finally {
+    remove(draft);
+  }
+}
+
+/** Returns a text that changes when the file is written, replaced or removed. */
+export function stampOf(path: string): string {
+  const file = statSync(path, { throwIfNoEntry: false });
+  return file ? `${file.ino}:${file.mtimeMs}` : '-';
 }

@@ -227,3 +227,8 @@ export interface TlsTransitionSettings {
   readonly redis: InnerPorts;
   readonly sentinel: InnerPorts;
 }
+
+/** Returns the first address of a `bind` directive, or undefined if the directive means all addresses. */
+export function listenHostOf(bind: string): string | undefined {
+  return bind.startsWith('*') ? undefined : bind.split(' ')[0];
+}

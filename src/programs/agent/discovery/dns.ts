@@ -4,10 +4,10 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
+  addressesByName,
   type MemberAddresses,
   readSavedAddresses,
   savedAddressesPath,
-  withoutTrailingDot,
 } from '../../runtime/member-addresses.js';
 import { readText, remove, replaceFile, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
@@ -82,19 +82,14 @@ async function resolveName(name: string): Promise<string> {
  * this file keeps Redis and Sentinel from blocking on DNS. The file is overwritten instead of replaced, because the
  * containers mount the file itself, and would not see a replacement.
  */
-export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'], found: MemberAddresses): void {
-  const all = new Map([...pairs(servers, found.servers), ...pairs(sentinels, found.sentinels)]);
-  const lines = [...all]
+export function writeHosts(settings: DnsProps['settings'], found: MemberAddresses): void {
+  const lines = [...addressesByName(settings, found)]
     .filter(([name]) => isIP(name) === 0)
-    .map(([name, one]) => `${one} ${withoutTrailingDot(name)}`);
-  const path = join(runDir, HOSTS);
+    .map(([name, address]) => `${address} ${name}`);
+  const path = join(settings.runDir, HOSTS);
   // The kubelet creates a directory here if it mounts the path before the agent has written the file.
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(path);
   writeFileSync(path, `${['127.0.0.1 localhost', '::1 localhost', ...lines].join('\n')}\n`, { mode: 0o644 });
-}
-
-function pairs(names: readonly string[], addresses: readonly string[]): [string, string][] {
-  return names.map((name, index) => [name, addresses[index] as string]);
 }
 
 /**

@@ -21,22 +21,20 @@ const LIVENESS_TIMEOUT_MS = 30_000;
  */
 const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
+/** The parts of the pod that exist before the agent has started. */
+interface PodParts {
+  readonly start: { readonly hasNames: boolean };
+  readonly volume?: DiskUsageGauge;
+  readonly listeners: readonly DualModeListener[];
+  /** The value of `tls.transition`, while TLS is being turned on or off. */
+  readonly transition?: string;
+}
+
 /** Creates the agent's HTTP endpoints. `running` returns undefined until the agent has started. */
 export function createEndpoints(
   clock: Clock,
   waiting: WaitTracker,
-  {
-    start,
-    volume,
-    listeners,
-    transition,
-  }: {
-    readonly start: { readonly hasNames: boolean };
-    readonly volume?: DiskUsageGauge;
-    readonly listeners: readonly DualModeListener[];
-    /** The value of `tls.transition`, while TLS is being turned on or off. */
-    readonly transition?: string;
-  },
+  { start, volume, listeners, transition }: PodParts,
   running: () => Agent | undefined,
 ): AgentEndpoints {
   const startupReason = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';

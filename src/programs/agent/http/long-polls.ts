@@ -1,39 +1,26 @@
-interface HeldRequest {
-  /** Replies to the request if its result has changed. Returns whether a reply was sent. */
-  readonly attempt: () => boolean;
-  readonly timer: NodeJS.Timeout;
-}
+import type { EventEmitter } from 'node:events';
+import { within } from '../../../redis/timer.js';
+import { deferred } from '../../runtime/task.js';
 
 /** HTTP requests that are held until their result changes (long polling). */
 export class LongPolls {
-  private readonly waiting = new Set<HeldRequest>();
+  private readonly checks = new Set<() => void>();
 
   get size(): number {
-    return this.waiting.size;
+    return this.checks.size;
   }
 
-  /**
-   * Delays the reply to a request. Returns a function that drops the request without a reply.
-   * @param tryReply called on every `recheck()`; returns true once it has replied
-   * @param onTimeout called if there was no reply within `forMs`
-   */
-  hold(tryReply: () => boolean, onTimeout: () => void, forMs: number): () => void {
-    const timer = setTimeout(() => {
-      this.waiting.delete(one);
-      onTimeout();
-    }, forMs);
-    const one: HeldRequest = { attempt: tryReply, timer };
-    this.waiting.add(one);
-    return () => this.end(one);
+  /** Waits until `recheck()` finds that the result has changed, the timeout expires, or the client's socket closes. */
+  async hold(hasChanged: () => boolean, timeoutMs: number, socket: EventEmitter): Promise<void> {
+    const { promise, resolve } = deferred<void>();
+    const check = () => hasChanged() && resolve();
+    this.checks.add(check);
+    socket.once('close', resolve);
+    await within(timeoutMs, promise);
+    this.checks.delete(check);
   }
 
   recheck(): void {
-    for (const one of this.waiting) if (one.attempt()) this.end(one);
-  }
-
-  /** Removes a held request and cancels its timeout, so that no second reply is sent. */
-  private end(one: HeldRequest): void {
-    clearTimeout(one.timer);
-    this.waiting.delete(one);
+    for (const check of this.checks) check();
   }
 }

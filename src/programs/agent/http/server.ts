@@ -2,14 +2,8 @@ import type { Server } from 'node:http';
 import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-status.js';
 import { INCARNATION_PATH } from '../../../contract/receiving.js';
 import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
-import {
-  type HttpExchange,
-  type HttpReply,
-  metricsReply,
-  probeReply,
-  sendReply,
-  serveHttp,
-} from '../../runtime/http.js';
+import { type HttpExchange, type HttpReply, metricsReply, probeReply, serveHttp } from '../../runtime/http.js';
+import { listenHostOf } from '../config/agent-settings.js';
 import type { IncarnationEndpoint } from '../observe/incarnation.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
 import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
@@ -52,27 +46,20 @@ const STATUS_WAIT_MS = TEST_WRITE_TIMEOUT_MS + 100;
 
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
 export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps): Promise<Server> {
-  const incarnation = (exchange: HttpExchange) =>
-    void serveIncarnation(exchange, endpoints.incarnation(), longPolls).then((reply) =>
-      sendReply(exchange.response, reply),
-    );
-  const switchover = ({ request, response }: HttpExchange) =>
-    void serveSwitchover(request, endpoints.switchover()).then((reply) => sendReply(response, reply));
+  const incarnation = (exchange: HttpExchange) => serveIncarnation(exchange, endpoints.incarnation(), longPolls);
+  const switchover = ({ request }: HttpExchange) => serveSwitchover(request, endpoints.switchover());
   const status = () => ({ status: 200, body: formatAgentStatus(endpoints.status()), contentType: 'application/json' });
-  const afterRefresh = ({ response }: HttpExchange, timeoutMs: number, reply: () => HttpReply) =>
-    void endpoints.refresh(timeoutMs).then(() => sendReply(response, reply()));
   return serveHttp({
     port,
-    host: bind.startsWith('*') ? undefined : bind.split(' ')[0],
+    host: listenHostOf(bind),
     signedPost: { [INCARNATION_PATH]: incarnation, [SWITCHOVER_PATH]: switchover },
     get: {
       [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(endpoints.livez()),
       '/startedz': () => probeReply(endpoints.startedz()),
       '/readyz': (exchange) => readyz(exchange, endpoints),
-      '/metrics': (exchange) => afterRefresh(exchange, SCRAPE_WAIT_MS, () => metricsReply(endpoints.metrics())),
-      '/status': (exchange) =>
-        exchange.query.has('refresh') ? afterRefresh(exchange, STATUS_WAIT_MS, status) : status(),
+      '/metrics': () => endpoints.refresh(SCRAPE_WAIT_MS).then(() => metricsReply(endpoints.metrics())),
+      '/status': ({ query }) => (query.has('refresh') ? endpoints.refresh(STATUS_WAIT_MS).then(status) : status()),
     },
   });
 }

@@ -27,15 +27,7 @@ export async function serveIncarnation(
   const { driver } = endpoint;
   const after = query.get('after');
   const hasChanged = () => driver.status?.nonce !== after;
-  if (!hasChanged()) {
-    await new Promise<void>((resolve) => {
-      const reply = () => {
-        if (hasChanged()) resolve();
-        return hasChanged();
-      };
-      request.socket.once('close', longPolls.hold(reply, resolve, LONG_POLL_MS));
-    });
-  }
+  if (!hasChanged()) await longPolls.hold(hasChanged, LONG_POLL_MS, request.socket);
   return jsonReply(driver.status);
 }
 

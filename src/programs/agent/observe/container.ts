@@ -1,6 +1,6 @@
-import { closeSync, constants, openSync, statSync, writeSync } from 'node:fs';
+import { closeSync, constants, openSync, writeSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { readText } from '../common/files.js';
+import { readText, stampOf } from '../common/files.js';
 import type { EngineProcess } from '../decide/observed-state.js';
 
 export type EngineContainerName = 'redis' | 'sentinel';
@@ -101,13 +101,8 @@ export class EngineContainer {
   }
 
   private updateState(now: number): void {
-    const state = this.waiting
-      ? this.prepared === this.waiting.token
-        ? 'waiting'
-        : 'absent'
-      : this.running
-        ? 'running'
-        : 'absent';
+    let state: EngineProcess['state'] = this.running ? 'running' : 'absent';
+    if (this.waiting) state = this.prepared === this.waiting.token ? 'waiting' : 'absent';
     const run = state === 'running' ? basename(this.running as string) : undefined;
     if (state === this.process.state && run === this.process.run) return;
     this.process.run = run;
@@ -119,9 +114,4 @@ export class EngineContainer {
 function readRun(path: string): ContainerRun | undefined {
   const [token, version = ''] = (readText(path) ?? '').split('\n');
   return token ? { token, version } : undefined;
-}
-
-function stampOf(path: string): string {
-  const file = statSync(path, { throwIfNoEntry: false });
-  return file ? `${file.ino}:${file.mtimeMs}` : '-';
 }

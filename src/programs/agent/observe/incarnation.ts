@@ -16,7 +16,7 @@ import {
 import { type RecordedMigration, WRITER_ROLES, type WriterRecord } from '../../../contract/writer.js';
 import { sendRequest } from '../../runtime/http.js';
 import type { AgentContext } from '../agent-context.js';
-import { event } from '../common/events.js';
+import { errorEvent, event } from '../common/events.js';
 import { formatChecked, readStateFile, readText, repairStateFile, writeStateFile } from '../common/files.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { IncarnationDriver, IncarnationHost } from '../drive/incarnation.js';
@@ -91,7 +91,7 @@ export class PodIncarnation implements IncarnationHost {
       writeStateFile(path, record).then(
         () => done(true),
         (error: Error) => {
-          this.context.log(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
+          this.context.log(errorEvent(`volume: ${path} cannot be written: ${error.message}`));
           // If only a later step failed, the file has the new record. A restarted agent would use it, so this agent
           // must too.
           setTimeout(() => done(readText(path) === text), FAILED_SAVE_DELAY_MS);
@@ -109,7 +109,7 @@ export class PodIncarnation implements IncarnationHost {
     after: string | undefined,
   ): Promise<IncarnationStatus | undefined> {
     const { endpointOf, settings } = this.context;
-    const host = endpointOf?.(member, settings.agentPort).host ?? member;
+    const { host } = endpointOf(member, settings.agentPort);
     const path = after === undefined ? INCARNATION_PATH : `${INCARNATION_PATH}?after=${after}`;
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
     const response = await sendRequest(request({ host, port: settings.agentPort, path, signal }));

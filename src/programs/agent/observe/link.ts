@@ -9,11 +9,8 @@ export interface LinkProps {
   readonly host: string;
   readonly port: number;
   readonly keys: LinkCredentials;
-  /**
-   * Maps the address to the endpoint to connect to.
-   * @default - connect directly to the given address
-   */
-  readonly endpointOf?: EndpointResolver;
+  /** Maps the address to the endpoint to connect to. */
+  readonly endpointOf: EndpointResolver;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** The commands to send first on each new connection, or a function that returns them each time. */
@@ -26,13 +23,14 @@ export interface LinkProps {
 
 export type LinkSetup = readonly (readonly string[])[];
 
-export type OutcomeCallback = (outcome: Outcome) => void;
+type OutcomeCallback = (outcome: Outcome) => void;
 
 /**
  * The timeout for the TCP connection, the TLS handshake and `AUTH` together. A lost packet is resent only after one
  * second, so waiting longer is no faster than a new attempt.
  */
 const CONNECT_TIMEOUT_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
 
 /**
  * The size limits for replies that the agent parses. The largest expected reply is `CLIENT LIST`, about 4 MiB with
@@ -80,15 +78,21 @@ export class Link {
     this.send({ args, noReplyCommand, timeoutMs }, done, attempts);
   }
 
-  /** Like `ask()`, but returns the outcome as a promise. */
-  request(args: readonly string[], timeoutMs: number): Promise<Outcome> {
+  /** Like `ask()`, but returns the outcome as a promise, and always has a timeout. */
+  request(args: readonly string[], timeoutMs = REQUEST_TIMEOUT_MS): Promise<Outcome> {
     return new Promise((resolve) => this.ask(args, resolve, timeoutMs));
   }
 
   /** Sends a command, and returns its reply. Returns undefined if the command fails. */
-  async replyTo(args: readonly string[], timeoutMs: number): Promise<Reply | undefined> {
+  async replyTo(args: readonly string[], timeoutMs?: number): Promise<Reply | undefined> {
     const outcome = await this.request(args, timeoutMs);
     return outcome.kind === 'reply' ? outcome.reply : undefined;
+  }
+
+  /** Sends commands in one pipeline, and returns whether all of them have succeeded. */
+  async runAll(commands: readonly (readonly string[])[], timeoutMs?: number): Promise<boolean> {
+    const outcomes = await Promise.all(commands.map((command) => this.request(command, timeoutMs)));
+    return outcomes.every(({ kind }) => kind === 'reply');
   }
 
   /** Closes the connection. Each pending command gets the outcome `silent` (no reply). */
@@ -119,12 +123,7 @@ export class Link {
     const { host, port, keys, endpointOf, setup, onPush } = this.props;
     const password = this.usesSecondPassword && keys.accepted !== undefined ? keys.accepted : keys.used;
     const connection = Connection.open(
-      {
-        ...(endpointOf?.(host, port) ?? { host, port }),
-        user: keys.user,
-        password,
-        connectTimeoutMs: CONNECT_TIMEOUT_MS,
-      },
+      { ...endpointOf(host, port), user: keys.user, password, connectTimeoutMs: CONNECT_TIMEOUT_MS },
       {
         setup: typeof setup === 'function' ? setup() : setup,
         limits: AGENT_LIMITS,

@@ -14,7 +14,6 @@ import type { ServerConnections } from './transport.js';
 const SKEW_CHECK_INTERVAL_MS = 60_000;
 /** The interval between clock comparisons until the first one has succeeded. */
 const FIRST_CHECK_INTERVAL_MS = 5000;
-const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
 const MAX_ROUND_TRIP_MS = 500;
 
@@ -58,23 +57,13 @@ export class ClockSkewMonitor {
   }
 
   /** Measures how far a server's clock is ahead of the agent's, in milliseconds. */
-  private query(address: MemberAddress): Promise<number | undefined> {
-    return new Promise((resolve) => {
-      const link = this.servers.link(address);
-      if (!link) return resolve(undefined);
-      const asked = Date.now();
-      link.ask(
-        ['INFO', 'server'],
-        (outcome) => {
-          const answered = Date.now();
-          const text = outcome.kind === 'reply' && typeof outcome.reply === 'string' ? outcome.reply : '';
-          const time = Number(parseInfo(text).get('server_time_usec')) / 1000;
-          const isExact = answered >= asked && answered - asked <= MAX_ROUND_TRIP_MS;
-          resolve(isExact && Number.isFinite(time) ? time - (asked + answered) / 2 : undefined);
-        },
-        REQUEST_TIMEOUT_MS,
-      );
-    });
+  private async query(address: MemberAddress): Promise<number | undefined> {
+    const asked = Date.now();
+    const reply = await this.servers.link(address)?.replyTo(['INFO', 'server']);
+    const answered = Date.now();
+    const time = Number(parseInfo(typeof reply === 'string' ? reply : '').get('server_time_usec')) / 1000;
+    const isExact = answered >= asked && answered - asked <= MAX_ROUND_TRIP_MS;
+    return isExact && Number.isFinite(time) ? time - (asked + answered) / 2 : undefined;
   }
 }
 
@@ -104,7 +93,6 @@ export class MemoryLimitMonitor {
    * cannot be read (gVisor, cgroup v1).
    */
   status?: MemoryLimitStatus;
-  private isLow = false;
   private readonly schedule = new Periodic(LIMIT_CHECK_INTERVAL_MS);
 
   constructor(
@@ -125,11 +113,11 @@ export class MemoryLimitMonitor {
     const text = readText(join(settings.runDir, 'redis.limit')) ?? '';
     const { planned } = this;
     const limit = Number(text);
+    const wasLowered = this.status?.isLowered;
     const isLowered = limit <= planned - MAX_PAGE_BYTES;
     this.status = /^\d+\n$/.test(text) ? { limit, planned, isLowered } : undefined;
-    const isLow = this.status?.isLowered === true;
-    if (isLow && !this.isLow) log(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
-    this.isLow = isLow;
+    if (this.status?.isLowered && !wasLowered)
+      log(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
     const token = this.redis.runningToken;
     if (token === undefined) return;
     try {

@@ -1,3 +1,6 @@
+import { readAux } from '../../replication/rdb/header.js';
+import { MalformedData } from '../../replication/rdb/malformed.js';
+import { readAll } from '../../replication/rdb/reader.js';
 import type { EngineProgram } from '../config/agent-settings.js';
 
 export interface RdbHeader {
@@ -12,8 +15,6 @@ export interface RdbHeader {
 /** How many bytes of an RDB file are read to find its format and the engine that wrote it. */
 export const HEADER_BYTES = 512;
 
-const AUXILIARY = 0xfa;
-
 /** Parses the start of an RDB file. Returns undefined if the bytes have no RDB signature. */
 export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
   const match = /^(?:REDIS0?|VALKEY)(\d{3})/.exec(bytes.toString('latin1', 0, 9));
@@ -27,24 +28,13 @@ export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
 
 function auxiliaryFields(bytes: Buffer): Map<string, string> {
   const fields = new Map<string, string>();
-  for (let at = 9; bytes[at] === AUXILIARY; ) {
-    const name = shortString(bytes, at + 1);
-    const value = name && shortString(bytes, name.end);
-    if (!value) break;
-    fields.set(name.text, value.text);
-    at = value.end;
+  try {
+    readAll(bytes, (reader) => readAux(reader, fields));
+  } catch (error) {
+    // The fields before a truncated or damaged field are still valid.
+    if (!(error instanceof MalformedData)) throw error;
   }
   return fields;
-}
-
-/** Reads an RDB string of up to 63 bytes, or an integer that is stored as a string. */
-function shortString(bytes: Buffer, at: number): { text: string; end: number } | undefined {
-  const first = bytes[at];
-  if (first === undefined) return undefined;
-  if (first < 0x40) return { text: bytes.toString('latin1', at + 1, at + 1 + first), end: at + 1 + first };
-  const width = [1, 2, 4][first - 0xc0];
-  if (width === undefined || at + width >= bytes.length) return undefined;
-  return { text: String(bytes.readIntLE(at + 1, width)), end: at + 1 + width };
 }
 
 export interface EngineVersion {

@@ -1,12 +1,11 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
-import { agentCredentials } from '../auth/accounts.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { MemberNames } from '../discovery/member-names.js';
 import { nextDue } from '../drive/periodic.js';
 import { Link, type LinkProps } from './link.js';
-import { serverLink } from './transport.js';
+import { sentinelLink, serverLink } from './transport.js';
 
 /** The Sentinel events that can indicate a change of master. */
 const SENTINEL_CHANNELS = [
@@ -60,14 +59,8 @@ export class Subscription {
  * worse than a delay.
  */
 export function sentinelEvents(context: AgentContext, notify: () => void): Subscription {
-  const { settings, plan, sentinelPasswords, endpointOf, clock } = context;
-  const props = {
-    host: plan.hasSentinel ? settings.local : plan.nearest,
-    port: settings.sentinelPort,
-    keys: agentCredentials(settings, sentinelPasswords),
-    endpointOf,
-    now: () => clock.now(),
-  };
+  const { settings, plan } = context;
+  const props = sentinelLink(context, plan.hasSentinel ? settings.local : plan.nearest);
   return new Subscription(props, SENTINEL_CHANNELS, notify);
 }
 

@@ -1,8 +1,7 @@
-import { randomUUID } from 'node:crypto';
-import { existsSync, linkSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SwitchoverRequest } from '../../../contract/switchover.js';
-import { readText, remove, writePrivate } from '../common/files.js';
+import { createFile, readText, remove } from '../common/files.js';
 import type { ReceivedSwitchover } from '../decide/observed-state.js';
 
 export const REQUEST_FILE = 'switchover.json';
@@ -40,16 +39,6 @@ export function parseSwitchoverRequest(value: unknown): SwitchoverRequest {
 
 /** Creates the request's file atomically. Returns false if another request is pending. */
 export function storeSwitchoverRequest(runDir: string, request: SwitchoverRequest): boolean {
-  const path = join(runDir, REQUEST_FILE);
-  const draft = `${path}.${randomUUID()}`;
-  writePrivate(draft, JSON.stringify({ ...request, unixMs: Date.now() } satisfies StoredRequest));
-  try {
-    linkSync(draft, path);
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    return false;
-  } finally {
-    remove(draft);
-  }
+  const stored: StoredRequest = { ...request, unixMs: Date.now() };
+  return createFile(join(runDir, REQUEST_FILE), JSON.stringify(stored));
 }

@@ -6,7 +6,7 @@ import { isList, type Reply } from '../../../redis/outcome.js';
 import { replicaPeers, reportedAddress, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
-import { event } from '../common/events.js';
+import { errorEvent } from '../common/events.js';
 import { readText } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { BUSY_LOOP_CPU_PERCENT } from '../decide/hang.js';
@@ -170,14 +170,10 @@ export class SentinelConnections {
   constructor(private readonly context: AgentContext) {}
 
   connection(address: MemberAddress, events: PeerConnectionEvents): RespConnection {
-    const { settings, sentinelPasswords, tlsStore, endpointOf, clock } = this.context;
+    const { settings, tlsStore } = this.context;
     const isOwn = this.isOwn(address);
     const props = {
-      host: isOwn ? settings.local : address,
-      port: settings.sentinelPort,
-      keys: agentCredentials(settings, sentinelPasswords),
-      endpointOf,
-      now: () => clock.now(),
+      ...sentinelLink(this.context, isOwn ? settings.local : address),
       setup: tlsStore && isOwn ? () => announceCertificate(settings.dataDir) : undefined,
       onReady: isOwn ? () => this.setDebug() : undefined,
     };
@@ -272,9 +268,7 @@ export class SentinelConnections {
     this.links.get(plan.nearest)?.ask(['SENTINEL', 'DEBUG', ...sentinelDebug], (outcome) => {
       if (outcome.kind !== 'error') return;
       log(
-        event(
-          'error',
-          {},
+        errorEvent(
           `SENTINEL DEBUG ${sentinelDebug.join(' ')} was refused: ${sentinelPasswords.redacted(outcome.message)}`,
         ),
       );
@@ -322,4 +316,13 @@ export function announcedCertificate(clientList: string): string | undefined {
 function announceCertificate(dataDir: string): string[][] {
   const id = runningCertificate(dataDir);
   return id === undefined ? [] : [['CLIENT', 'SETNAME', `agent-tls.${id}`]];
+}
+
+/** Returns the settings for a connection to the Sentinel at `host`. */
+export function sentinelLink(
+  { settings, sentinelPasswords, endpointOf, clock }: AgentContext,
+  host: string,
+): LinkProps {
+  const keys = agentCredentials(settings, sentinelPasswords);
+  return { host, port: settings.sentinelPort, keys, endpointOf, now: () => clock.now() };
 }

@@ -3,7 +3,7 @@ import type { MemberAddress } from '../decide/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 import { type Login, listenDirectives, quoted } from './directives.js';
 
-export interface SentinelConfInput {
+export interface SentinelConfInput extends Required<PreviousSentinelState> {
   /**
    * The part of the configuration that all Sentinels share, from the ConfigMap. It must follow the `sentinel monitor`
    * line.
@@ -26,10 +26,6 @@ export interface SentinelConfInput {
   readonly sentinelLogin: Login;
   /** The TLS settings. Undefined without TLS. */
   readonly tls?: TlsConfig;
-  readonly master: MemberAddress;
-  readonly configEpoch: number;
-  readonly leaderEpoch: number;
-  readonly currentEpoch: number;
 }
 
 /**
@@ -86,21 +82,16 @@ export interface PreviousSentinelState {
 /** Extracts the master and the epochs from `sentinel.conf`. A missing or invalid epoch is read as 0. */
 export function readSentinelConf(text: string | undefined, masterName: string): PreviousSentinelState {
   let master: MemberAddress | undefined;
-  const epochs = { 'config-epoch': 0, 'leader-epoch': 0, 'current-epoch': 0 };
+  const epochs = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0 };
   for (const line of (text ?? '').split('\n')) {
     const [sentinel, key, ...rest] = line.trim().split(/\s+/);
     if (sentinel !== 'sentinel') continue;
     if (key === 'monitor' && rest[0] === masterName) master ??= rest[1];
-    else if (key === 'current-epoch') epochs[key] = epochOf(rest[0]);
-    else if ((key === 'config-epoch' || key === 'leader-epoch') && rest[0] === masterName)
-      epochs[key] = epochOf(rest[1]);
+    else if (key === 'current-epoch') epochs.currentEpoch = epochOf(rest[0]);
+    else if (key === 'config-epoch' && rest[0] === masterName) epochs.configEpoch = epochOf(rest[1]);
+    else if (key === 'leader-epoch' && rest[0] === masterName) epochs.leaderEpoch = epochOf(rest[1]);
   }
-  return {
-    master,
-    configEpoch: epochs['config-epoch'],
-    leaderEpoch: epochs['leader-epoch'],
-    currentEpoch: epochs['current-epoch'],
-  };
+  return { master, ...epochs };
 }
 
 function epochOf(word: string | undefined): number {

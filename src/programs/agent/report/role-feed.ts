@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
+import { listenHostOf } from '../config/agent-settings.js';
 import { type NotReady, RECEIVING_DATA, type ReadinessKind } from './readiness.js';
 
 /**
@@ -56,10 +58,9 @@ export class RoleFeed {
       this.accept(socket),
     );
     server.maxConnections = MAX_LISTENERS;
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject);
-      server.listen({ port, ...(bind.startsWith('*') ? {} : { host: bind.split(' ')[0] }) }, resolve);
-    });
+    await once(server.listen({ port, host: listenHostOf(bind) }), 'listening');
+    // A failed accept(), for example with EMFILE, must not stop the agent.
+    server.on('error', () => {});
     setInterval(() => this.send(), HEARTBEAT_INTERVAL_MS).unref();
     this.server = server;
   }

@@ -1,6 +1,4 @@
-import { request } from 'node:http';
-import { text } from 'node:stream/consumers';
-import { sendRequest } from '../../runtime/http.js';
+import { fetchText } from '../../runtime/http.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 
 const STATUS_TIMEOUT_MS = 3000;
@@ -10,5 +8,5 @@ const STATUS_TIMEOUT_MS = 3000;
  * may block the agent's port from outside the pod.
  */
 export async function status({ local: host, agentPort: port }: AgentSettings): Promise<string> {
-  return text(await sendRequest(request({ host, port, path: '/status?refresh', timeout: STATUS_TIMEOUT_MS })));
+  return fetchText({ host, port, path: '/status?refresh', timeout: STATUS_TIMEOUT_MS });
 }

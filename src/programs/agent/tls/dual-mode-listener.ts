@@ -1,5 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { type AgentEvent, event } from '../common/events.js';
+import { type AgentEvent, errorEvent } from '../common/events.js';
+import { listenHostOf } from '../config/agent-settings.js';
 
 /** The address and ports on which the server or Sentinel listens inside the pod, behind `DualModeListener`. */
 export interface InternalEndpoint {
@@ -163,8 +164,7 @@ export class DualModeListener {
         if (this.server === server) this.server = undefined;
         resolve();
       });
-      const host = bind.startsWith('*') ? {} : { host: bind.split(' ')[0] };
-      server.listen({ port, backlog: BACKLOG, ...host }, () => {
+      server.listen({ port, backlog: BACKLOG, host: listenHostOf(bind) }, () => {
         this.fault = undefined;
         resolve();
       });
@@ -172,7 +172,7 @@ export class DualModeListener {
   }
 
   private logError(fault: string): void {
-    if (fault !== this.fault) this.props.log(event('error', {}, `${this.props.of} listener: ${fault}`));
+    if (fault !== this.fault) this.props.log(errorEvent(`${this.props.of} listener: ${fault}`));
     this.fault = fault;
   }
 

@@ -136,15 +136,6 @@ export function announcedAddresses(
   return { servers: settings.servers.map(withoutTrailingDot), sentinels: settings.sentinels.map(withoutTrailingDot) };
 }
 
-export function addressesByName(
-  settings: Pick<AgentSettings, 'servers' | 'sentinels'>,
-  resolved: MemberAddresses,
-): Map<string, string> {
-  const pairs = (names: readonly string[], addresses: readonly string[]) =>
-    names.map((name, index): [string, string] => [withoutTrailingDot(name), addresses[index] as string]);
-  return new Map([...pairs(settings.servers, resolved.servers), ...pairs(settings.sentinels, resolved.sentinels)]);
-}
-
 export function certificateRequirements(
   settings: AgentSettings,
   { clients }: NonNullable<AgentSettings['tls']>,

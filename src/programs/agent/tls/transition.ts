@@ -1,7 +1,7 @@
-import type { MemberAddresses } from '../../runtime/member-addresses.js';
+import { addressesByName, type MemberAddresses } from '../../runtime/member-addresses.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { InternalEndpoint } from './dual-mode-listener.js';
-import { addressesByName, dialsTls, type EndpointResolver, ownName, type TlsStore } from './tls-store.js';
+import { dialsTls, type EndpointResolver, ownName, type TlsStore } from './tls-store.js';
 
 /**
  * Returns the `bind` directive for the server and the Sentinel. While TLS is being turned on or off, they listen only
@@ -23,20 +23,21 @@ export function internalEndpointOf(
 }
 
 /**
- * Returns how this agent connects to members, or undefined without TLS. While TLS is being turned on or off, the agent
- * reaches its own server and Sentinel on their internal plaintext ports.
+ * Returns how this agent connects to members. While TLS is being turned on or off, the agent reaches its own server
+ * and Sentinel on their internal plaintext ports.
  */
 export function endpointResolver(
   settings: AgentSettings,
   tlsStore: TlsStore | undefined,
   resolved: MemberAddresses,
-): EndpointResolver | undefined {
+): EndpointResolver {
+  if (!tlsStore) return (host, port) => ({ host, port });
   const byName = addressesByName(settings, resolved);
-  const secure = tlsStore?.resolver(ownName(settings), byName);
+  const secure = tlsStore.resolver(ownName(settings), byName);
   const transition = settings.tls?.transition;
   if (!transition) return secure;
   const plain: EndpointResolver = (address, port) => ({ host: byName.get(address) ?? address, port });
-  const outside = dialsTls(settings) && secure ? secure : plain;
+  const outside = dialsTls(settings) ? secure : plain;
   const { local, redisPort } = settings;
   return (address, port) => {
     if (address !== local) return outside(address, port);

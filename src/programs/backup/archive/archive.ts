@@ -1,18 +1,17 @@
 import { once } from 'node:events';
-import { request as httpRequest } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
 import type { Backup } from '../../../contract/backups/catalog.js';
 import type { ReplicationPosition } from '../../../redis/info.js';
 import { SourceLink } from '../../replication/source-link.js';
-import { sendRequest, serveStatus } from '../../runtime/http.js';
+import { fetchText, serveStatus } from '../../runtime/http.js';
 import type { Logger } from '../../runtime/log.js';
 import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { Backoff, retry } from '../../runtime/retry.js';
 import { folderOf, readIncarnation } from '../catalog.js';
 import { replicaDumps } from '../dump.js';
 import type { BackupSource } from '../source.js';
-import { type Store, textOf } from '../store.js';
+import type { Store } from '../store.js';
 import { takeBackup } from '../take.js';
 import { timeText, windowStart } from './coverage.js';
 import { findStartPoint, Recorder } from './recorder.js';
@@ -282,6 +281,5 @@ export function archiveMetrics({ problem }: ArchiveStatus): string {
 }
 
 export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {
-  const request = httpRequest({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS });
-  return JSON.parse(await textOf(await sendRequest(request)));
+  return JSON.parse(await fetchText({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS }));
 }

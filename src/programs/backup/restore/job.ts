@@ -5,19 +5,17 @@ import { whyNotReplace } from '../../../contract/replacement.js';
 import { newestWriter } from '../../../contract/writer.js';
 import { query, queryInfo } from '../../../redis/client.js';
 import { totalKeys } from '../../../redis/info.js';
-import { FeedServer, type FeedServerOptions } from '../../replication/feed-server.js';
-import { ReceivingTopology, type ReceivingTopologyOptions } from '../../replication/receiving-topology.js';
+import { FeedServer } from '../../replication/feed-server.js';
+import type { FeederOptions } from '../../replication/feeder-settings.js';
+import { ReceivingTopology } from '../../replication/receiving-topology.js';
 import { prepareReplacement } from '../../replication/replace-data.js';
+import { withoutRepeats } from '../../runtime/log.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
 import { checkBackup, type Loadable, loadBackup } from './load.js';
 
 /** The settings for connections from the restore Job to the topology, and from the topology to the Job. */
-export interface RestoreSettings {
-  readonly topology: ReceivingTopologyOptions;
-  readonly feed: FeedServerOptions;
-  /** This Job's IP address. The head connects to it to receive the backup by replication. */
-  readonly host: string;
+export interface RestoreSettings extends FeederOptions {
   readonly allowFunctions: boolean;
 }
 
@@ -85,7 +83,8 @@ class RestoreJob {
    * The result to report. It is set before the promotion is requested, because the reply to that request can get lost.
    */
   private result?: RestoreResult;
-  private lastReason?: string;
+  /** Reports why the restore is waiting. */
+  private readonly wait = withoutRepeats((reason) => this.options.onWait(reason));
 
   constructor(private readonly options: RestoreJobOptions) {
     this.source = `${SOURCE_PREFIX}${options.request}`;
@@ -166,7 +165,7 @@ class RestoreJob {
       head: topology.headOrdinal,
       needsOnlyMajority: replace !== undefined,
       allowFunctions: options.allowFunctions,
-      onWait: (reason) => this.wait(reason),
+      onWait: this.wait,
       onProgress: report,
       connect: async () => {
         // Data from an earlier restore can be discarded, because it is still in the bucket.
@@ -223,11 +222,6 @@ class RestoreJob {
     } catch (error) {
       this.wait(`the failure was not recorded: ${(error as Error).message}`);
     }
-  }
-
-  private wait(reason: string): void {
-    if (reason !== this.lastReason) this.options.onWait(reason);
-    this.lastReason = reason;
   }
 }
 

@@ -9,8 +9,9 @@ import {
   totalKeys,
 } from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
-import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
+import { newReplicationId } from '../../replication/feed-server.js';
 import { convertDump } from '../../replication/rdb/convert.js';
+import { emptyDump } from '../../replication/rdb/format.js';
 import type { Chunks } from '../../replication/rdb/header.js';
 import { errorCount } from '../../replication/receiving-topology.js';
 import { SourceLink, SyncRefused } from '../../replication/source-link.js';
@@ -27,7 +28,7 @@ import { checkpointOfDump, startCommandSync } from './command-sync.js';
 import { type HeadConnector, type HeadLink, ReceivingFollower } from './head.js';
 import { ChangedKeys, KeySync } from './key-sync.js';
 import { KeyReader } from './keys.js';
-import { NeedsOperator, offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
+import { offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { LinkSink } from './sink.js';
 
 /** The state of both sides at the start of an attempt to sync. */
@@ -134,7 +135,7 @@ export class Inbound {
     ];
     const sides = { side: roles.followerName, keys, writerKeys: totalKeys(source) };
     const refusal = whyNotReceive(sides, load, positions, source);
-    if (refusal) throw new NeedsOperator(refusal);
+    if (refusal) throw new Error(refusal);
     return keys > 0;
   }
 

@@ -6,7 +6,7 @@ import { nullIfUnavailable } from '../commands.js';
 import { pairsOf } from '../compare.js';
 import type { ServerConnection } from '../side.js';
 import { type KeyReader, type KeyRef, keyId } from './keys.js';
-import { NeedsOperator, type Sync } from './session.js';
+import type { Sync } from './session.js';
 import type { LinkSink } from './sink.js';
 
 export interface KeySyncOptions {
@@ -209,7 +209,7 @@ export class ChangedKeys {
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
     if ((await this.track().catch(nullIfUnavailable)) !== null) return;
     if (!mayProbe) {
-      throw new NeedsOperator(
+      throw new Error(
         `The source refuses PSYNC and CLIENT TRACKING. ${ADVICE}, and run 'cdkrs cutover --check'. The mover then tests the notifications with a temporary key, and starts the copy.`,
       );
     }

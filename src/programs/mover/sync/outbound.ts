@@ -21,7 +21,7 @@ import { MARKER_KEY } from '../marker.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';
-import { type Follower, NeedsOperator, type SessionOptions, type SyncSession } from './session.js';
+import type { Follower, SessionOptions, SyncSession } from './session.js';
 import { ExpiryProbes, MasterSink } from './sink.js';
 
 /** Starts copying to the master of the external Redis. Resolves when the copy is complete. */
@@ -46,7 +46,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (plan.action === 'refuse') {
     const sides = await countKeys(roles);
     const isUnfinished = marker === roles.marker.incomplete;
-    throw new NeedsOperator(plan.mayDiscard ? describeForeignData(sides, isUnfinished) : describeOccupiedTarget(sides));
+    throw new Error(plan.mayDiscard ? describeForeignData(sides, isUnfinished) : describeOccupiedTarget(sides));
   }
 
   const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
@@ -63,7 +63,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (plan.action === 'resume') {
     checkpoint = plan.checkpoint;
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
-    const lost = async () => new NeedsOperator(describeLostStream(await countKeys(roles), plan.checkpoint, info));
+    const lost = async () => new Error(describeLostStream(await countKeys(roles), plan.checkpoint, info));
     if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw await lost();
     link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));
     if (link.isFullSync) throw await lost();
@@ -128,8 +128,7 @@ async function deleteAll(client: ByteClient, incomplete: string): Promise<void> 
   // Some charts disable FLUSHALL.
   for (const database of (await client.databases()).keys()) {
     for await (const keys of client.scan(database)) {
-      const others = keys.filter((key) => database !== 0 || key !== MARKER_KEY);
-      if (others.length > 0) await client.execute(['UNLINK', ...others.map(bufferOf)]);
+      if (keys.length > 0) await client.execute(['UNLINK', ...keys.map(bufferOf)]);
     }
   }
 }

@@ -60,9 +60,6 @@ export interface SessionOptions {
   onCopying(): void;
 }
 
-/** Thrown if copying cannot continue until a user acts. The message describes what to do. */
-export class NeedsOperator extends Error {}
-
 /** Returns a master's replication offset. Throws if the server is no longer a master with this `replicationId`. */
 export async function offsetOfWriter(writer: ServerConnection, replicationId: string): Promise<number> {
   const info = await writer.info('replication');

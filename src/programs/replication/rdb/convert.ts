@@ -112,7 +112,7 @@ class DumpParser {
   private *readDump(): Parsing<void> {
     const { copier, target } = this;
     const { reader } = copier;
-    yield* this.replace(reader.skip(MAGIC_BYTES), Buffer.from(magicOf(target)));
+    yield* this.replace(reader.skip(MAGIC_BYTES), Buffer.from(magicOf(target.rdbVersion)));
     let keys = 0;
     for (;;) {
       const first = reader.peekNow() ?? (yield* reader.peek());
@@ -167,7 +167,7 @@ class DumpParser {
   }
 }
 
-function magicOf({ rdbVersion }: RunningEngine): string {
+export function magicOf(rdbVersion: number): string {
   const digits = String(rdbVersion).padStart(3, '0');
   return rdbVersion >= RDB_VERSION.valkey ? `VALKEY${digits}` : `REDIS0${digits}`;
 }

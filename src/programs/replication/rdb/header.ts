@@ -50,7 +50,7 @@ export function versionIn(start: Buffer): number {
   return version;
 }
 
-function* readAux(reader: Reader, aux: Map<string, string>): Parsing<void> {
+export function* readAux(reader: Reader, aux: Map<string, string>): Parsing<void> {
   versionIn(yield* reader.take(MAGIC_BYTES));
   while ((yield* reader.byte()) === OPCODE.aux) {
     const name = yield* reader.string();

@@ -42,17 +42,12 @@ export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: 
  * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica. The dump is
  * streamed. The largest piece that is held in memory is one element of a collection, one module value, or the pending
  * entries of one stream.
- * @param onKey called after the commands for a key have been added to a batch
  * @throws Untranslatable - if the target cannot hold a value
  */
-export async function* dumpToCommands(
-  dump: Chunks,
-  target: RunningEngine,
-  onKey?: () => void,
-): AsyncGenerator<Argument[][]> {
+export async function* dumpToCommands(dump: Chunks, target: RunningEngine): AsyncGenerator<Argument[][]> {
   const reader = new Reader();
   const batch: Argument[][] = [];
-  const reading = readDump(reader, target, (command) => batch.push(command), onKey);
+  const reading = readDump(reader, target, (command) => batch.push(command));
   let isComplete = false;
   for await (const chunk of dump) {
     if (isComplete) continue;
@@ -69,12 +64,7 @@ export async function* dumpToCommands(
   if (!isComplete) throw new MalformedData('the dump is truncated');
 }
 
-function* readDump(
-  reader: Reader,
-  target: RunningEngine,
-  emit: (command: Argument[]) => void,
-  onKey?: () => void,
-): Parsing<void> {
+function* readDump(reader: Reader, target: RunningEngine, emit: (command: Argument[]) => void): Parsing<void> {
   versionIn(yield* reader.take(MAGIC_BYTES));
   let metadata: RecordMetadata = {};
   for (let first = yield* reader.peek(); first !== OPCODE.end; first = reader.peekNow() ?? (yield* reader.peek())) {
@@ -92,6 +82,5 @@ function* readDump(
     if (text) emit(['SET', key, text]);
     else yield* valueToCommands({ reader, key, type: first, target, emit }, metadata);
     metadata = {};
-    onKey?.();
   }
 }

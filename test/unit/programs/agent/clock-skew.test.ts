@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import type { OutcomeCallback } from '../../../../src/programs/agent/observe/link.js';
 import { ClockSkewMonitor, skewFromMedian } from '../../../../src/programs/agent/observe/monitors.js';
 import type { ServerConnections } from '../../../../src/programs/agent/observe/transport.js';
 import { testContext } from '../../../support/agent/test-context.js';
@@ -24,10 +23,10 @@ const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 function compared(aheadMs: readonly number[], lateMs = 0) {
   const context = testContext(ADDRESSES);
   const link = (address: string) => ({
-    async ask(_: unknown, done: OutcomeCallback) {
+    async replyTo() {
       const time = Date.now() + (aheadMs[ADDRESSES.indexOf(address)] ?? 0);
       await sleep(lateMs);
-      done({ kind: 'reply', reply: `# Server\r\nserver_time_usec:${time * 1000}\r\n` });
+      return `# Server\r\nserver_time_usec:${time * 1000}\r\n`;
     },
   });
   const clocks = new ClockSkewMonitor(context, { link } as unknown as ServerConnections);

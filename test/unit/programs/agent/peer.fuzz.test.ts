@@ -19,7 +19,7 @@ async function contactWith(answer: (socket: Socket) => string | undefined): Prom
   const now = () => clock.now();
   const told = new Promise<void>((resolve) => {
     const peer = new PeerPoller({
-      connection: (events) => new RespConnection({ ...server.endpoint, keys: {}, now }, events),
+      connection: (events) => new RespConnection({ ...server.endpoint, keys: {}, endpointOf: (host, port) => ({ host, port }), now }, events),
       seen,
       now,
       queries: serverQueries(seen, IDENTITY_NAMES),

@@ -1,3 +1,4 @@
+import { EventEmitter } from 'node:events';
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { LongPolls } from '../../../../../src/programs/agent/http/long-polls.js';
@@ -47,20 +48,19 @@ describe('the HTTP server', () => {
   });
 
   // The state can change just as the hold expires, before the connection has closed.
-  it('responds to a held request only once', () => {
+  it('responds to a held request only once', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const held = new LongPolls();
     const answers: string[] = [];
+    const expiresAt = Date.now() + 250;
     let isWrong = false;
-    held.hold(
-      () => isWrong && answers.push('changed') > 0,
-      () => answers.push('late'),
-      250,
-    );
+    void held
+      .hold(() => isWrong, 250, new EventEmitter())
+      .then(() => answers.push(Date.now() < expiresAt ? 'changed' : 'late'));
     isWrong = true;
     held.recheck();
-    vi.advanceTimersByTime(250);
+    await vi.advanceTimersByTimeAsync(250);
     expect(answers).toEqual(['changed']);
     expect(held.size).toBe(0);
   });
