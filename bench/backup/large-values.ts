@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { replicaDumps } from '../../src/programs/backup/dump.js';
-import { RcloneStore } from '../../src/programs/backup/rclone-store.js';
-import { takeBackup } from '../../src/programs/backup/take.js';
+import { RcloneStore } from '../../src/programs/backup/store.js';
+import { replicaDumps, takeBackup } from '../../src/programs/backup/take.js';
 import { RealStore } from '../../test/integration/backup/real-store.js';
 import { OWNER, sourceOf } from '../../test/integration/backup/source.js';
 import { PlainServer, PROGRAMS } from '../../test/integration/mover/support/plain-server.js';

@@ -4,7 +4,7 @@ import type { Clock } from './common/clock.js';
 import type { AgentEvent } from './common/events.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import type { PodConfig } from './decide/observed-state.js';
-import type { MemberNames } from './discovery/member-names.js';
+import type { MemberNames } from './discovery/dns.js';
 import type { EndpointResolver, TlsStore } from './tls/tls-store.js';
 
 export interface AgentContext {

@@ -13,11 +13,9 @@ import { Clock } from './common/clock.js';
 import { errorEvent, event } from './common/events.js';
 import { assertStateReadable } from './common/files.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
-import { awaitAddressChange, readFormerAddresses, resolveMembers, writeHosts } from './discovery/dns.js';
-import { memberNamesOf } from './discovery/member-names.js';
+import { awaitAddressChange, memberNamesOf, readFormerAddresses, resolveMembers, writeHosts } from './discovery/dns.js';
 import { createEndpoints } from './http/endpoints.js';
-import { LongPolls } from './http/long-polls.js';
-import { serveEndpoints } from './http/server.js';
+import { LongPolls, serveEndpoints } from './http/server.js';
 import { repairIncarnation } from './observe/incarnation.js';
 import { DiskUsageGauge } from './observe/monitors.js';
 import { podConfigOf } from './observe/pod-config.js';
@@ -26,8 +24,7 @@ import { log, WaitTracker } from './report/log.js';
 import { RoleFeed, roleOf } from './report/role-feed.js';
 import { status } from './report/status.js';
 import { DualModeListener } from './tls/dual-mode-listener.js';
-import { announcedAddresses } from './tls/tls-store.js';
-import { endpointResolver, internalEndpointOf } from './tls/transition.js';
+import { announcedAddresses, endpointResolver, internalEndpointOf } from './tls/tls-store.js';
 
 const USAGE =
   'usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password | diagnose SCAN_MS]';

@@ -11,10 +11,19 @@ import {
   chooseIncarnation,
   type RestoreSelector,
 } from '../../contract/backups/selection.js';
-import { flushesOf, missingIn, planBeforeFlush, planFor, planLatest, timeText, windowsOf } from './archive/coverage.js';
-import { archiveIn, type Segment, segmentsIn } from './archive/segments.js';
-import { readIncarnations } from './catalog.js';
-import { dumpOf } from './manifest.js';
+import {
+  archiveIn,
+  flushesOf,
+  missingIn,
+  planBeforeFlush,
+  planFor,
+  planLatest,
+  type Segment,
+  segmentsIn,
+  timeText,
+  windowsOf,
+} from './archive/segments.js';
+import { dumpOf, readIncarnations } from './catalog.js';
 import type { Store } from './store.js';
 
 /** The part of the archive to replay after a dump. */

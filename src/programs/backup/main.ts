@@ -14,14 +14,13 @@ import { createLogger, withoutRepeats } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
 import { fetchArchiveStatus, serveArchive } from './archive/archive.js';
-import { replicaDumps, serverToDump } from './dump.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/load.js';
 import { testLatest, testRestore } from './restore-test.js';
 import { readRetention, readSelector, readSource, readStore } from './settings.js';
 import { activeIncarnation } from './source.js';
-import { runBackup } from './take.js';
+import { replicaDumps, runBackup, serverToDump } from './take.js';
 
 /** Kubernetes copies this file into the pod's status, where `cdkrs status` reads it. */
 const TERMINATION_LOG = '/dev/termination-log';

@@ -1,8 +1,7 @@
 import type { BackupEvent } from '../../contract/backup.js';
 import type { RestoreTestResult } from '../../contract/backups/catalog.js';
-import { type FolderOwner, readIncarnation } from './catalog.js';
+import { type FolderOwner, readIncarnation, testOf } from './catalog.js';
 import { findInIncarnation, type Restorable } from './find.js';
-import { testOf } from './manifest.js';
 import { BadBackup } from './restore/bad-backup.js';
 import { type Store, writeJson } from './store.js';
 

@@ -4,8 +4,8 @@ import type { RestoreSelector } from '../../contract/backups/selection.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { tlsIn } from '../replication/feeder-settings.js';
 import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js';
-import { RcloneStore } from './rclone-store.js';
 import { SentinelSource } from './source.js';
+import { RcloneStore } from './store.js';
 
 export function readStore(read: EnvironmentReader, variable = 'FOLDER'): RcloneStore {
   return new RcloneStore(read.path('RCLONE_SOCKET'), read.text(variable));

@@ -1,11 +1,22 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash, randomBytes, randomInt } from 'node:crypto';
 import type { BackupEvent } from '../../contract/backup.js';
 import { type BackupManifest, protectedCollapses } from '../../contract/backups/catalog.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
+import { queryInfo } from '../../redis/client.js';
+import type { Endpoint } from '../../redis/endpoint.js';
+import { type Info, keyCounts, positionIn, totalKeys } from '../../redis/info.js';
+import { ByteClient, type Bytes, bufferOf } from '../mover/byte-client.js';
+import { engineOf } from '../replication/engine.js';
+import { dataMemory } from '../replication/preflight.js';
+import { crc64 } from '../replication/rdb/checksum.js';
+import { magicOf } from '../replication/rdb/convert.js';
+import { encodeLength, encodeTime, OPCODE } from '../replication/rdb/format.js';
+import { PAYLOAD_FOOTER_BYTES } from '../replication/rdb/to-commands.js';
+import { SourceLink } from '../replication/source-link.js';
 import type { Logger } from '../runtime/log.js';
-import { readIncarnation } from './catalog.js';
-import { dumpOf, MAX_SEQUENCE, manifestOf, nameAt } from './manifest.js';
+import { dumpOf, MAX_SEQUENCE, manifestOf, nameAt, readIncarnation } from './catalog.js';
 import { prune } from './retention.js';
+import type { BackupSource } from './source.js';
 import { type Store, writeJson } from './store.js';
 
 /** A dump that a replica has started to send. */
@@ -152,4 +163,122 @@ async function applyRetention(
   } catch (error) {
     return [`Old backups were not deleted. Allow deletion, or set backup.prune to false. ${(error as Error).message}`];
   }
+}
+
+/** Takes dumps from a replica over the replication protocol, or key by key from a site that has lost its link. */
+export function replicaDumps(source: BackupSource): DumpSource {
+  return { incarnation: () => source.incarnation(), dump: () => openDump(source) };
+}
+
+/**
+ * Returns the server to take a dump from: a replica that is in sync, or the head of a read-only site that has no link.
+ * @throws Error if there is neither
+ */
+export async function serverToDump(source: BackupSource): Promise<{ server: Endpoint; isLinked: boolean }> {
+  try {
+    const replicas = await source.replicas();
+    // A random choice lets the next attempt succeed if one replica cannot fork.
+    return { server: replicas[randomInt(replicas.length)] ?? replicas[0], isLinked: true };
+  } catch (error) {
+    const server = await source.master();
+    const info = await queryInfo(server);
+    if (info.get('master_link_status') !== 'down' || info.get('loading') !== '0') throw error;
+    return { server, isLinked: false };
+  }
+}
+
+async function openDump(source: BackupSource): Promise<Dump> {
+  const { server, isLinked } = await serverToDump(source);
+  const info = await queryInfo(server);
+  const position = positionIn(info);
+  if (!isLinked) {
+    const content = scannedDump(server, info);
+    // INFO also counts expired keys, which the scan leaves out.
+    return { facts: { ...factsOf(info), ...position, exactKeys: false }, content, close: () => void content.return(0) };
+  }
+  const link = await SourceLink.open(server, { dumpOnly: true });
+  const { replicationId, offset } = link.position;
+  // The key count is exact only if no write happened between INFO and the dump. A server without a backlog never
+  // advances its offset, so comparing offsets is not enough. Such a server gets a new replication ID for the dump, so
+  // the IDs are compared too.
+  const exactKeys = position.replicationId === replicationId && position.offset === offset;
+  return {
+    facts: { ...factsOf(info), replicationId, offset, exactKeys },
+    content: link.dump(),
+    close: () => link.close(),
+  };
+}
+
+function factsOf(info: Info) {
+  const { name: engine, modules } = engineOf(info);
+  const databases = Math.max(-1, ...keyCounts(info).keys()) + 1;
+  return { engine, modules, keys: totalKeys(info), databases, usedMemory: Math.max(0, dataMemory(info)) };
+}
+
+// A replica refuses PSYNC while its own replication link is down. Its data does not change in that state, so reading it
+// key by key gives a consistent dump too. This is how a site is backed up that may hold the only copy.
+
+/** The fields of INFO that stay the same as long as a replica receives nothing. */
+const UNCHANGED_FIELDS = ['run_id', 'master_replid', 'master_repl_offset', 'loading'];
+
+/**
+ * Yields an RDB file with the keys and functions of a replica that has no replication link.
+ * @param before the server's INFO from before the scan
+ * @throws Error before the last chunk, if the data has changed during the scan
+ */
+async function* scannedDump(server: Endpoint, before: Info): AsyncGenerator<Buffer> {
+  const client = new ByteClient(server);
+  let checksum: Buffer | undefined;
+  try {
+    for await (const pieces of records(client, before)) {
+      checksum = crc64(pieces, checksum);
+      yield Buffer.concat(pieces);
+    }
+  } finally {
+    client.close();
+  }
+  const after = await queryInfo(server);
+  if (UNCHANGED_FIELDS.some((field) => after.get(field) !== before.get(field)))
+    throw new Error('The site has resumed replicating during the backup.');
+  yield checksum as Buffer;
+}
+
+async function* records(client: ByteClient, info: Info): AsyncGenerator<Buffer[]> {
+  const functions = bufferOf(await client.ask<Bytes>('FUNCTION', 'DUMP'));
+  const version = functions.readUInt16LE(functions.length - PAYLOAD_FOOTER_BYTES);
+  const releases = [
+    ['redis-ver', info.get('redis_version')],
+    ['valkey-ver', info.get('valkey_version')],
+  ] as const;
+  const aux = releases.flatMap(([name, value]) =>
+    value ? [Buffer.of(OPCODE.aux), encodeString(name), encodeString(value)] : [],
+  );
+  yield [Buffer.from(magicOf(version)), ...aux, functions.subarray(0, -PAYLOAD_FOOTER_BYTES)];
+  let count = 0;
+  for (const database of keyCounts(info).keys()) {
+    yield [Buffer.of(OPCODE.database), encodeLength(database)];
+    for await (const keys of client.scan(database)) {
+      count += keys.length;
+      // Values are read one at a time, because each one may be large.
+      for (const key of keys) yield await keyRecord(client, key);
+    }
+  }
+  // SCAN repeats keys only if a hash table shrinks, and a server cannot load a dump with a repeated key.
+  if (count > totalKeys(info)) throw new Error('The server has resized its tables during the backup.');
+  yield [Buffer.of(OPCODE.end)];
+}
+
+async function keyRecord(client: ByteClient, key: Bytes): Promise<Buffer[]> {
+  const [expiresAt, payload] = await Promise.all([
+    client.ask<number>('PEXPIRETIME', bufferOf(key)),
+    client.ask<Bytes | null>('DUMP', bufferOf(key)),
+  ]);
+  if (payload === null) return [];
+  const value = bufferOf(payload);
+  const expiry = expiresAt < 0 ? [] : [Buffer.of(OPCODE.expiresMs), encodeTime(expiresAt)];
+  return [...expiry, value.subarray(0, 1), encodeString(key), value.subarray(1, -PAYLOAD_FOOTER_BYTES)];
+}
+
+function encodeString(bytes: Bytes): Buffer {
+  return Buffer.concat([encodeLength(bytes.length), bufferOf(bytes)]);
 }

@@ -8,18 +8,21 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
-import { errorCount, NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
-import { prepareReplacement } from '../replication/replace-data.js';
+import {
+  errorCount,
+  NO_HEAD,
+  prepareReplacement,
+  type ReceivingTopologyOptions,
+} from '../replication/receiving-topology.js';
 import { type Logger, withoutRepeats } from '../runtime/log.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import { deferred } from '../runtime/task.js';
 import { type LagMemory, withPosition, withSample } from './decide/lag.js';
 import { decideRequest, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
-import { LocalSite, type ObservedSite } from './local-site.js';
+import { LocalSite, type ObservedSite, replicatedPosition } from './local-site.js';
 import { PeerServer, PeerSite } from './peer.js';
 import { Replication, type ReplicationOptions } from './replication.js';
-import { replicatedPosition } from './summary.js';
 
 export interface BridgeOptions extends ReplicationOptions {
   readonly topology: ReceivingTopologyOptions;

@@ -2,7 +2,7 @@ import { MOVER_PHASES, MOVER_STATUS_VERSION, type MoverStatus } from '../../cont
 import { hasCutOver } from '../../contract/writer.js';
 import { queryInfo } from '../../redis/client.js';
 import { totalKeys } from '../../redis/info.js';
-import type { ReplaceOptions } from '../replication/replace-data.js';
+import type { ReplaceOptions } from '../replication/receiving-topology.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import { deferred, Task } from '../runtime/task.js';
 import type { Roles } from './roles.js';

@@ -1,8 +1,7 @@
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../contract/mover.js';
 import type { Replacement } from '../../contract/replacement.js';
 import { hasCutOver } from '../../contract/writer.js';
-import { NO_HEAD, ReceivingTopology } from '../replication/receiving-topology.js';
-import { prepareReplacement } from '../replication/replace-data.js';
+import { NO_HEAD, prepareReplacement, ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
 import { Task } from '../runtime/task.js';

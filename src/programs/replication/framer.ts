@@ -1,4 +1,4 @@
-import { MalformedData } from './rdb/malformed.js';
+import { MalformedData } from './rdb/format.js';
 
 /** The size up to which a command is buffered as one frame. A larger command is split into several frames. */
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;

@@ -3,7 +3,7 @@ import { encodeCommands } from '../../redis/encode.js';
 import { authCommand, dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
 import type { ReplicationPosition } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
-import { MalformedData } from './rdb/malformed.js';
+import { MalformedData } from './rdb/format.js';
 
 export interface SourceLinkOptions {
   /** Requests a partial resync from this position. The source may still reply with a full sync. */

@@ -21,8 +21,7 @@ import { createLogger } from '../runtime/log.js';
 import { SettingsError } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
 import { type ProgramSettings, readSettings } from './job-settings.js';
-import { EXIT_CODES, formatCheck, formatWaiting, overall } from './report.js';
-import { verify } from './verification.js';
+import { EXIT_CODES, formatCheck, formatWaiting, overall, verify } from './verification.js';
 
 const log = createLogger<VerificationEvent>('verify');
 const started = new Date();

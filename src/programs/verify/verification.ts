@@ -1,4 +1,4 @@
-import type { CheckReport, DrillMeasurements } from '../../contract/verification.js';
+import { type CheckReport, checkLine, type DrillMeasurements, type Verdict } from '../../contract/verification.js';
 import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
@@ -6,8 +6,15 @@ import { type Check, type CheckContext, TestKeys } from './check.js';
 import { clientServices, delThenGet, getMissing, ping, setThenGet } from './check-clients.js';
 import { heldReplies, noBypass, relayAddresses } from './check-durability.js';
 import { certificates, noPassword, wrongPassword } from './check-security.js';
-import { quorum, sentinelMesh, sentinelsAgree } from './check-sentinels.js';
-import { readOnlyReplicas, replicatedWrite, serverRoles, writeSafety } from './check-servers.js';
+import {
+  quorum,
+  readOnlyReplicas,
+  replicatedWrite,
+  sentinelMesh,
+  sentinelsAgree,
+  serverRoles,
+  writeSafety,
+} from './check-topology.js';
 import { type CommandTarget, ReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
@@ -180,4 +187,25 @@ const DURABLE: readonly Check[] = [
 /** The checks for a topology, in the order in which they run. */
 function checksFor({ tls, fronts }: Pick<ProgramSettings, 'tls' | 'fronts'>): readonly Check[] {
   return [...ALWAYS, ...(fronts ? DURABLE : []), ...(tls ? [{ name: 'certificates', run: certificates }] : [])];
+}
+
+export const EXIT_CODES: Readonly<Record<Verdict, 0 | 1 | 2>> = { healthy: 0, unhealthy: 1, unknown: 2 };
+
+const MARKS: Readonly<Record<Verdict, string>> = { healthy: 'ok', unhealthy: 'FAIL', unknown: '?' };
+
+export function formatCheck(check: CheckReport): string {
+  const { name, verdict, found, expected, fix } = check;
+  const text = verdict === 'unhealthy' ? `found ${found}; expected ${expected}; to fix: ${fix}` : found;
+  return checkLine(MARKS[verdict], name, verdict === 'unknown' ? `unknown: ${text}` : text);
+}
+
+/** Formats a progress message to line up with the results. */
+export function formatWaiting(text: string, name = 'readiness'): string {
+  return checkLine('wait', name, text);
+}
+
+/** The worst verdict of all checks. Unhealthy takes precedence over unknown. */
+export function overall(checks: readonly CheckReport[]): Verdict {
+  const has = (verdict: Verdict) => checks.some((check) => check.verdict === verdict);
+  return has('unhealthy') ? 'unhealthy' : has('unknown') ? 'unknown' : 'healthy';
 }

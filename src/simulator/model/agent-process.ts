@@ -327,7 +327,7 @@ function remove<T>(all: T[], one: T): boolean {
 }
 
 /**
- * Converts a request's outcome to the result of a command, as src/programs/agent/act/result-of.ts does. The result
+ * Converts a request's outcome to the result of a command, as src/programs/agent/act/executor.ts does. The result
  * `refused` means that the command was certainly not executed.
  */
 function resultOf(end: RequestEnd): OrderResult {

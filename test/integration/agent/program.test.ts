@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
-import { CHECKSUMS_FILE } from '../../../src/programs/agent/observe/checksums.js';
-import type { SavedState } from '../../../src/programs/agent/observe/state-file.js';
+import type { SavedState } from '../../../src/programs/agent/act/lifecycle.js';
+import { CHECKSUMS_FILE } from '../../../src/programs/agent/observe/increments.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
 import { sleep, until } from '../../support/agent/wait.js';

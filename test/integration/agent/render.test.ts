@@ -1,9 +1,13 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { authDirectives } from '../../../src/programs/agent/render/directives.js';
-import { redisConf } from '../../../src/programs/agent/render/redis-conf.js';
-import { identity, readSentinelConf, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
+import {
+  authDirectives,
+  identity,
+  readSentinelConf,
+  redisConf,
+  sentinelConf,
+} from '../../../src/programs/agent/render/config-files.js';
 import type { TlsConfig } from '../../../src/programs/agent/tls/tls-store.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { commonAclRules } from '../../../src/programs/agent/act/relay-access.js';
 import { newLocalUser, RoleChanger } from '../../../src/programs/agent/act/role-changer.js';
 import type { Role } from '../../../src/programs/agent/protocol/state.js';
-import { redisConf } from '../../../src/programs/agent/render/redis-conf.js';
+import { redisConf } from '../../../src/programs/agent/render/config-files.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { hasEngine, PASSWORD, PORT, startServer } from '../../support/agent/engine.js';

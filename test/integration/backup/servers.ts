@@ -1,10 +1,9 @@
 import { onTestFinished } from 'vitest';
 import type { RestoreSelector } from '../../../src/contract/backups/selection.js';
-import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { findBackup } from '../../../src/programs/backup/find.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/load.js';
 import type { Store } from '../../../src/programs/backup/store.js';
-import { type TakeBackupOptions, takeBackup } from '../../../src/programs/backup/take.js';
+import { replicaDumps, type TakeBackupOptions, takeBackup } from '../../../src/programs/backup/take.js';
 import { PlainServer, type PlainServerOptions, PROGRAMS } from '../mover/support/plain-server.js';
 import { OWNER, sourceOf } from './source.js';
 

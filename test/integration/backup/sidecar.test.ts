@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readli
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { RcloneStore } from '../../../src/programs/backup/rclone-store.js';
+import { RcloneStore } from '../../../src/programs/backup/store.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import { removeFolder } from '../../support/remove-folder.js';

@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
-import { RcloneStore } from '../../../src/programs/backup/rclone-store.js';
+import { RcloneStore } from '../../../src/programs/backup/store.js';
 import { RealStore } from './real-store.js';
 
 /** Starts an S3 bucket and an rclone sidecar, and stops both when the test finishes. */

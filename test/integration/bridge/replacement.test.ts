@@ -1,9 +1,9 @@
 // @module-tag long
 import { buffer } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
-import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { SentinelSource } from '../../../src/programs/backup/source.js';
+import { replicaDumps } from '../../../src/programs/backup/take.js';
 import { deferred } from '../../../src/programs/runtime/task.js';
 import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { AddressMapper } from '../../../src/programs/gateway/front/addresses.js';
 import { Front, type FrontOptions } from '../../../src/programs/gateway/front/front.js';
+import type { AddressMapper } from '../../../src/programs/gateway/front/reply-rewriter.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { Parser } from '../../../src/redis/parser.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
-import { replicaDumps } from '../../../src/programs/backup/dump.js';
-import { takeBackup } from '../../../src/programs/backup/take.js';
+import { replicaDumps, takeBackup } from '../../../src/programs/backup/take.js';
 import { query } from '../../../src/redis/client.js';
 import { until } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';

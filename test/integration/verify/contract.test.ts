@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Check, type CheckContext, TestKeys } from '../../../src/programs/verify/check.js';
 import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-clients.js';
-import { replicatedWrite } from '../../../src/programs/verify/check-servers.js';
+import { replicatedWrite } from '../../../src/programs/verify/check-topology.js';
 import { Unhealthy } from '../../../src/programs/verify/finding.js';
 import type { Survey } from '../../../src/programs/verify/survey.js';
 import { LiveTopology, until } from './live-topology.js';

@@ -1,8 +1,7 @@
 // Tests the checks and the readiness wait with constructed surveys.
 import { describe, expect, test } from 'vitest';
 import type { Check, CheckContext } from '../../../src/programs/verify/check.js';
-import { quorum, sentinelMesh, sentinelsAgree } from '../../../src/programs/verify/check-sentinels.js';
-import { serverRoles } from '../../../src/programs/verify/check-servers.js';
+import { quorum, sentinelMesh, sentinelsAgree, serverRoles } from '../../../src/programs/verify/check-topology.js';
 import { Unhealthy, Unknown } from '../../../src/programs/verify/finding.js';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
 import { missing, settledSurvey, unsettled } from '../../../src/programs/verify/readiness.js';

@@ -1,7 +1,6 @@
 import type { CheckReport } from '../../../src/contract/verification.js';
 import type { DrillSettings } from '../../../src/programs/verify/job-settings.js';
-import { overall } from '../../../src/programs/verify/report.js';
-import { verify } from '../../../src/programs/verify/verification.js';
+import { overall, verify } from '../../../src/programs/verify/verification.js';
 import type { LiveTopology } from './live-topology.js';
 
 /**

@@ -1,8 +1,7 @@
 import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { RetentionPolicy } from '../../../src/contract/backups/retention-policy.js';
-import { folderOf } from '../../../src/programs/backup/catalog.js';
+import { folderOf, nameAt } from '../../../src/programs/backup/catalog.js';
 import { findBackup, readCatalog } from '../../../src/programs/backup/find.js';
-import { nameAt } from '../../../src/programs/backup/manifest.js';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';
 import type { Store } from '../../../src/programs/backup/store.js';

@@ -2,7 +2,7 @@ import { type BridgeStatus, claimOf, type SiteRequest, type SiteStatus } from '.
 import type { WriterClaim } from '../../../src/contract/writer.js';
 import { decideRequest } from '../../../src/programs/bridge/decide/request.js';
 import { decideRoutine, type SiteChange } from '../../../src/programs/bridge/decide/routine.js';
-import { storingAgent, summarize } from '../../../src/programs/bridge/summary.js';
+import { storingAgent, summarize } from '../../../src/programs/bridge/local-site.js';
 import { changed, type Data, infoOf } from './data.js';
 import { Refused } from './surroundings.js';
 import type { Topology } from './topology.js';

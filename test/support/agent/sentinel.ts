@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { authDirectives } from '../../../src/programs/agent/render/directives.js';
-import { identity, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
+import { authDirectives, identity, sentinelConf } from '../../../src/programs/agent/render/config-files.js';
 import { freshAddress } from './addresses.js';
 import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
 

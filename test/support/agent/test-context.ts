@@ -6,7 +6,7 @@ import { Passwords } from '../../../src/programs/agent/auth/passwords.js';
 import { Clock } from '../../../src/programs/agent/common/clock.js';
 import { formatEvent } from '../../../src/programs/agent/common/events.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
-import { IDENTITY_NAMES } from '../../../src/programs/agent/discovery/member-names.js';
+import { IDENTITY_NAMES } from '../../../src/programs/agent/discovery/dns.js';
 import { podConfigOf } from '../../../src/programs/agent/observe/pod-config.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';

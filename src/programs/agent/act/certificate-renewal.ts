@@ -13,7 +13,7 @@ import type { SentinelCertificate } from '../decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
 import { AGENT_LIMITS } from '../observe/link.js';
 import { announcedCertificate, runningCertificate, type SocketTransport } from '../observe/transport.js';
-import { certificateFiles } from '../render/directives.js';
+import { certificateFiles } from '../render/config-files.js';
 import { certificateIdIn, certificateRequirements, readCertificate, type TlsStore } from '../tls/tls-store.js';
 
 const REQUEST_TIMEOUT_MS = 1000;

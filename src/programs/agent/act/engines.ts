@@ -11,11 +11,9 @@ import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order, Substitute } from '../decide/orders.js';
 import { markSentinelCurrent } from '../discovery/dns.js';
 import type { EngineContainer } from '../observe/container.js';
-import type { ServerStart } from '../observe/state-file.js';
-import { redisConf } from '../render/redis-conf.js';
-import { sentinelConf } from '../render/sentinel-conf.js';
-import { ownName } from '../tls/tls-store.js';
-import { bindOf } from '../tls/transition.js';
+import { redisConf, sentinelConf } from '../render/config-files.js';
+import { bindOf, ownName } from '../tls/tls-store.js';
+import type { ServerStart } from './lifecycle.js';
 import { commonAclRules, serverBindOf } from './relay-access.js';
 import { newLocalUser } from './role-changer.js';
 

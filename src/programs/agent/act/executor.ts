@@ -1,5 +1,7 @@
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { blockedSentinels } from '../../../redis/client-list.js';
+import type { Outcome } from '../../../redis/outcome.js';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
 import { errorEvent, event } from '../common/events.js';
@@ -13,9 +15,7 @@ import { type Mark, markCommands } from '../observe/marks.js';
 import { type ServerConnections, serverLink } from '../observe/transport.js';
 import type { Engines } from './engines.js';
 import { Lease } from './lease.js';
-import { probe } from './probe.js';
 import type { RestartSnapshot } from './restart-snapshot.js';
-import { resultOf } from './result-of.js';
 import type { RoleChanger } from './role-changer.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import { keepDump, keepFiles, type VolumeFacts } from './volume-writes.js';
@@ -186,4 +186,47 @@ export class Executor {
   private failed(what: string, error: Error): void {
     this.context.log(errorEvent(`volume: ${what}: ${error.message}`));
   }
+}
+
+/**
+ * Maps a command's outcome to an order's result. `refused` means that the command was certainly not executed. `failed`
+ * means a timeout or a lost connection, so the command may have been executed, or may be executed later.
+ */
+export function resultOf(outcome: Outcome): OrderResult {
+  switch (outcome.kind) {
+    case 'reply':
+      return 'done';
+    case 'refused':
+      return outcome.isNotListening ? 'refused' : 'failed';
+    case 'silent':
+      return 'failed';
+    default:
+      return 'refused';
+  }
+}
+
+/** The timeout of a connection attempt that tests whether a node is up. */
+const PROBE_TIMEOUT_MS = 1000;
+/** The errors with which the node's kernel refuses or resets a connection. They prove that the node is up. */
+const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
+
+/**
+ * Checks whether a node is up by opening a TCP connection, which the node's kernel answers even if its processes are
+ * busy. The callback is not called if the attempt times out. Otherwise it gets:
+ *
+ * - `'done'` if the connection was accepted or rejected (for example with ECONNREFUSED), so the node counts as up. With
+ *   kube-proxy, a Service without endpoints also rejects connections.
+ * - `'refused'` if the attempt never reached the node. Possible causes are a missing route, an unknown name, or EPERM,
+ *   which Cilium's socket load balancer returns for a Service without endpoints.
+ */
+function probe(host: string, port: number, done: (result: OrderResult) => void): void {
+  const socket = connect({ host, port });
+  socket.setTimeout(PROBE_TIMEOUT_MS, () => socket.destroy());
+  socket.once('connect', () => {
+    socket.destroy();
+    done('done');
+  });
+  socket.once('error', ({ code }: NodeJS.ErrnoException) =>
+    done(NODE_ALIVE_ERRORS.includes(code) ? 'done' : 'refused'),
+  );
 }

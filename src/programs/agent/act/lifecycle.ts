@@ -3,17 +3,17 @@ import { join } from 'node:path';
 import { retry } from '../../runtime/retry.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
-import { remove } from '../common/files.js';
+import { readText, remove, replaceFile } from '../common/files.js';
 import { pidFilePath } from '../config/paths.js';
 import type { ObservedState, SavedSentinelState, VolumeData } from '../decide/observed-state.js';
+import type { Substitute } from '../decide/orders.js';
 import { NO_DATA } from '../decide/position.js';
 import type { SavedMemory } from '../decide/saved-memory.js';
-import { recordChecksums } from '../observe/checksums.js';
 import { type ContainerRun, EngineContainer } from '../observe/container.js';
 import { readIncarnation } from '../observe/incarnation.js';
+import { recordChecksums } from '../observe/increments.js';
 import { readSentinelState, removeTemporaryFiles } from '../observe/sentinel-state.js';
-import { type SavedState, type ServerStart, StateFile } from '../observe/state-file.js';
-import { assertWritable, DataDirectory } from '../observe/volume.js';
+import { assertWritable, DataDirectory, type LoadFailure } from '../observe/volume.js';
 import type { WaitTracker } from '../report/log.js';
 import type { VolumeFacts } from './volume-writes.js';
 
@@ -230,5 +230,65 @@ export class Lifecycle {
   private readSentinelState(): SavedSentinelState {
     const { settings, plan, memberNames } = this.context;
     return readSentinelState(settings.dataDir, settings.masterName, plan.servers, memberNames);
+  }
+}
+
+export const STATE_FILE = 'agent.json';
+
+/** One start of the server. */
+export interface ServerStart {
+  /** The unique ID of the container run, which changes each time the container restarts. */
+  readonly token: string;
+  /** Whether the data files were moved aside as damaged before this start. */
+  readonly aside?: boolean;
+  /** The data that the server loads instead of its AOF. */
+  readonly substitute?: Substitute;
+}
+
+/** The saved state of the current or most recent server process. */
+export interface ServerRun extends ServerStart {
+  readonly data: VolumeData;
+  /** Whether the server has finished loading its data. */
+  readonly loaded: boolean;
+}
+
+export interface SavedState {
+  readonly memory?: Partial<SavedMemory>;
+  readonly server?: ServerRun;
+  /** The last failure to load the data files. */
+  readonly failure?: LoadFailure;
+  /**
+   * True if the server also failed to start after its data files were moved aside, which shows that the files are not
+   * the cause. The agent then does not treat them as damaged again until the server has started successfully.
+   */
+  readonly blameless?: boolean;
+  /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */
+  readonly sentinelToken?: string;
+}
+
+/** Stores the agent's state in `agent.json` on the pod's memory volume. The file contains no passwords. */
+export class StateFile {
+  private readonly path: string;
+  private text: string;
+
+  constructor(runDir: string) {
+    this.path = join(runDir, STATE_FILE);
+    this.text = readText(this.path) ?? '{}';
+  }
+
+  read(): SavedState {
+    try {
+      return JSON.parse(this.text) as SavedState;
+    } catch {
+      // The file is replaced atomically, so it should never be corrupt. If it is, start without saved state.
+      return {};
+    }
+  }
+
+  write(state: SavedState): void {
+    const text = JSON.stringify(state);
+    if (text === this.text) return;
+    replaceFile(this.path, text);
+    this.text = text;
   }
 }

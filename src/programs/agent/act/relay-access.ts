@@ -5,7 +5,7 @@ import { loginOf } from '../auth/accounts.js';
 import { errorEvent } from '../common/events.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { bindOf } from '../tls/transition.js';
+import { bindOf } from '../tls/tls-store.js';
 
 const WRITE_RETRY_MS = 1000;
 

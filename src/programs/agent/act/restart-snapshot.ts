@@ -4,8 +4,7 @@ import { parseInfo, positionIn, type ReplicationPosition } from '../../../redis/
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';
-import { SNAPSHOT } from '../observe/data-files.js';
-import { noteNoSnapshot, noteSnapshot } from '../observe/restart-note.js';
+import { noteNoSnapshot, noteSnapshot, SNAPSHOT } from '../observe/data-files.js';
 import type { ServerConnections } from '../observe/transport.js';
 import type { Lifecycle } from './lifecycle.js';
 

@@ -9,7 +9,7 @@ import type { OrderResult } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import { Link } from '../observe/link.js';
 import { serverLink } from '../observe/transport.js';
-import { CLOSED_PORT } from '../render/redis-conf.js';
+import { CLOSED_PORT } from '../render/config-files.js';
 
 /** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
 const LOCAL_USER = 'agent:local';

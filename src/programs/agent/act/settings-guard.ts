@@ -18,8 +18,7 @@ import {
 import { Periodic } from '../drive/periodic.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
-import { quoted } from '../render/directives.js';
-import { readSentinelConf } from '../render/sentinel-conf.js';
+import { quoted, readSentinelConf } from '../render/config-files.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { PasswordProcess } from '../decide/password.js';
-import { type ActivePasswords, authDirectives, type Login } from '../render/directives.js';
+import { type ActivePasswords, authDirectives, type Login } from '../render/config-files.js';
 import { hashOf, type UserPasswords } from './passwords.js';
 
 /** The ACL templates in the configuration directory. They list users and permissions, but no passwords. */

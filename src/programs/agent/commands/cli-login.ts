@@ -8,7 +8,7 @@ import { listedUsers } from '../auth/accounts.js';
 import { Passwords, readSecret } from '../auth/passwords.js';
 import { remove, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { internalEndpointOf } from '../tls/transition.js';
+import { internalEndpointOf } from '../tls/tls-store.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
 /**

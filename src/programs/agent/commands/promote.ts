@@ -28,10 +28,10 @@ import {
   announcedAddresses,
   certificateRequirements,
   type EndpointResolver,
+  endpointResolver,
   readCertificate,
   TlsStore,
 } from '../tls/tls-store.js';
-import { endpointResolver } from '../tls/transition.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 const INFO_COMMAND = ['INFO', 'replication', 'persistence', 'keyspace'];

@@ -1,14 +1,28 @@
-import type { Server } from 'node:http';
+import type { EventEmitter } from 'node:events';
+import type { IncomingMessage, Server } from 'node:http';
 import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-status.js';
-import { INCARNATION_PATH } from '../../../contract/receiving.js';
+import { isSameSignature, signOrder, signSwitchover } from '../../../contract/order-signature.js';
+import { INCARNATION_PATH, MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
-import { type HttpExchange, type HttpReply, metricsReply, probeReply, serveHttp } from '../../runtime/http.js';
+import { derivedPassword } from '../../../redis/internal-users.js';
+import { within } from '../../../redis/timer.js';
+import {
+  type HttpExchange,
+  type HttpReply,
+  jsonReply,
+  metricsReply,
+  probeReply,
+  serveHttp,
+} from '../../runtime/http.js';
+import { deferred } from '../../runtime/task.js';
+import type { AgentContext } from '../agent-context.js';
+import { hashOf } from '../auth/passwords.js';
 import { listenHostOf } from '../config/agent-settings.js';
-import type { IncarnationEndpoint } from '../observe/incarnation.js';
+import { type IncarnationEndpoint, parseOrder, readJson } from '../observe/incarnation.js';
+import { parseSwitchoverRequest, storeSwitchoverRequest } from '../observe/switchover-request.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
+import type { ActivePasswords } from '../render/config-files.js';
 import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
-import type { LongPolls } from './long-polls.js';
-import { type SwitchoverEndpoint, serveIncarnation, serveSwitchover } from './signed-requests.js';
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to
@@ -68,4 +82,107 @@ function readyz({ query }: HttpExchange, endpoints: AgentEndpoints): HttpReply {
   const of = READINESS.find((part) => part === query.get('of'));
   if (!of) return { status: 400, body: `'of' must be one of ${READINESS.join(', ')}, got '${query.get('of') ?? ''}'` };
   return probeReply(endpoints.readyz(of)?.reason);
+}
+
+/**
+ * How long the agent delays its reply to a long poll if nothing changes. Regular replies let the client notice a dead
+ * agent.
+ */
+const LONG_POLL_MS = 2000;
+
+/** Handles `GET` and `POST` of `/incarnation`. The protocol is described in `contract/receiving.ts`. */
+async function serveIncarnation(
+  { request, query }: HttpExchange,
+  endpoint: IncarnationEndpoint | undefined,
+  longPolls: LongPolls,
+): Promise<HttpReply> {
+  if (!endpoint?.driver.status) return { status: 503, body: 'The agent has not inspected its volume yet.' };
+  if (request.method === 'POST') return handleOrder(request, endpoint);
+  const { driver } = endpoint;
+  const after = query.get('after');
+  const hasChanged = () => driver.status?.nonce !== after;
+  if (!hasChanged()) await longPolls.hold(hasChanged, LONG_POLL_MS, request.socket);
+  return jsonReply(driver.status);
+}
+
+async function handleOrder(request: IncomingMessage, { driver, passwords }: IncarnationEndpoint): Promise<HttpReply> {
+  if (Number(request.headers['content-length']) > MAX_ORDER_BYTES) {
+    return { status: 413, body: `The request body must not exceed ${MAX_ORDER_BYTES} bytes.` };
+  }
+  try {
+    const { text, value } = await readJson(request);
+    if (!isSignedOrder(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
+      return { status: 401, body: "The signature is invalid. Sign the request body with the topology's password." };
+    }
+    const order = parseOrder(value);
+    const reply = await new Promise<OrderReply>((resolve) => driver.submit(order, resolve));
+    if (reply.refusal !== undefined) return { ...jsonReply(reply), status: 409 };
+    return { ...jsonReply(reply), status: reply.phase === 'promoting' ? 202 : 200 };
+  } catch (error) {
+    return { status: 400, body: `The order is invalid: ${(error as Error).message}.` };
+  }
+}
+
+/**
+ * Whether the signature was made with a valid password. During a password rotation, the sender may have either the old
+ * or the new one.
+ */
+function isSignedOrder(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
+  const passwords = [used, accepted].filter((password) => password !== undefined);
+  const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
+  return keys.some((key) => isSameSignature(signature, signOrder(body, key)));
+}
+
+export type SwitchoverEndpoint = Pick<AgentContext, 'settings' | 'passwords' | 'userPasswords'>;
+
+/** Handles a signed `POST` to `SWITCHOVER_PATH`. */
+async function serveSwitchover(request: IncomingMessage, endpoint?: SwitchoverEndpoint): Promise<HttpReply> {
+  if (!endpoint) return { status: 503, body: 'The agent is starting.' };
+  try {
+    const { text, value } = await readJson(request);
+    if (!isSignedSwitchover(text, String(request.headers[SIGNATURE_HEADER]), endpoint)) {
+      const fix = "Check the Job's password. With ACL users, deploy the drill with the topology.";
+      return { status: 401, body: `The signature is invalid. ${fix}` };
+    }
+    return storeSwitchoverRequest(endpoint.settings.runDir, parseSwitchoverRequest(value))
+      ? { status: 202, body: 'The result will appear in /status.' }
+      : { status: 409, body: 'An earlier switchover request is still pending.' };
+  } catch (error) {
+    return { status: 400, body: `The request was not accepted: ${(error as Error).message}.` };
+  }
+}
+
+function isSignedSwitchover(
+  body: string,
+  signature: string,
+  { settings, passwords, userPasswords }: SwitchoverEndpoint,
+): boolean {
+  const { used = '', accepted = used } = passwords;
+  const drillUser = settings.users?.drillUser;
+  const ofDrill = drillUser === undefined ? [] : (userPasswords?.hashesOf(drillUser) ?? []);
+  const hashes = [hashOf(used), hashOf(accepted), ...ofDrill];
+  return hashes.some((hash) => isSameSignature(signature, signSwitchover(settings.topology, body, hash)));
+}
+
+/** HTTP requests that are held until their result changes (long polling). */
+export class LongPolls {
+  private readonly checks = new Set<() => void>();
+
+  get size(): number {
+    return this.checks.size;
+  }
+
+  /** Waits until `recheck()` finds that the result has changed, the timeout expires, or the client's socket closes. */
+  async hold(hasChanged: () => boolean, timeoutMs: number, socket: EventEmitter): Promise<void> {
+    const { promise, resolve } = deferred<void>();
+    const check = () => hasChanged() && resolve();
+    this.checks.add(check);
+    socket.once('close', resolve);
+    await within(timeoutMs, promise);
+    this.checks.delete(check);
+  }
+
+  recheck(): void {
+    for (const check of this.checks) check();
+  }
 }

@@ -20,7 +20,7 @@ import { errorEvent, event } from '../common/events.js';
 import { formatChecked, readStateFile, readText, repairStateFile, writeStateFile } from '../common/files.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { IncarnationDriver, IncarnationHost } from '../drive/incarnation.js';
-import type { ActivePasswords } from '../render/directives.js';
+import type { ActivePasswords } from '../render/config-files.js';
 
 /** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
 const REQUEST_TIMEOUT_MS = 3000;

@@ -2,7 +2,7 @@ import { pickPolicy } from '../../../contract/policy.js';
 import type { MemberAddresses } from '../../runtime/member-addresses.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { PodConfig } from '../decide/observed-state.js';
-import { identity } from '../render/sentinel-conf.js';
+import { identity } from '../render/config-files.js';
 
 export function podConfigOf(settings: AgentSettings, { servers, sentinels }: MemberAddresses): PodConfig {
   const { namespace, topology, ordinal, hasServer, hasSentinel } = settings;

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { readText } from '../common/files.js';
 import { factPath, serverAddressesPath } from '../config/paths.js';
 import type { MemberAddress, SavedSentinelState } from '../decide/observed-state.js';
-import { IDENTITY_NAMES, type MemberNames } from '../discovery/member-names.js';
-import { readSentinelConf } from '../render/sentinel-conf.js';
+import { IDENTITY_NAMES, type MemberNames } from '../discovery/dns.js';
+import { readSentinelConf } from '../render/config-files.js';
 
 /**
  * Reads the state that the Sentinel saved on the volume. The saved master address is mapped to the current address of

@@ -2,7 +2,7 @@ import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MemberAddress } from '../decide/observed-state.js';
-import type { MemberNames } from '../discovery/member-names.js';
+import type { MemberNames } from '../discovery/dns.js';
 import { nextDue } from '../drive/periodic.js';
 import { Link, type LinkProps } from './link.js';
 import { sentinelLink, serverLink } from './transport.js';

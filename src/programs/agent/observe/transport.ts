@@ -12,7 +12,7 @@ import type { AgentSettings } from '../config/agent-settings.js';
 import { BUSY_LOOP_CPU_PERCENT } from '../decide/hang.js';
 import type { MemberAddress, ObservedState, PodConfig } from '../decide/observed-state.js';
 import { isEquivalentInfo, isEquivalentView } from '../decide/steady-state.js';
-import type { MemberNames } from '../discovery/member-names.js';
+import type { MemberNames } from '../discovery/dns.js';
 import type { PeerConnection, PeerConnectionEvents } from '../drive/peer-connection.js';
 import type { MutableSentinelState, MutableServerState } from '../drive/peer-state.js';
 import type { ConfirmationResult, ConnectionPurpose, Transport } from '../drive/transport.js';

@@ -9,9 +9,17 @@ import type { Substitute } from '../decide/orders.js';
 import { NO_DATA } from '../decide/position.js';
 import type { Repair } from '../protocol/position.js';
 import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
-import { CHECKSUMS_FILE } from './checksums.js';
-import { type CheckedData, checkData, type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
-import { checkSnapshot, removeRestartNote } from './restart-note.js';
+import {
+  type CheckedData,
+  checkData,
+  checkSnapshot,
+  type DataSource,
+  fingerprintOf,
+  newestSource,
+  removeRestartNote,
+  SNAPSHOT,
+} from './data-files.js';
+import { CHECKSUMS_FILE } from './increments.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;

@@ -5,10 +5,11 @@ import { basename, join } from 'node:path';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { CURRENT_CERTIFICATE_FILE } from '../../../contract/paths.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
+import { addressesByName, type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings, TlsTransitionSettings } from '../config/agent-settings.js';
+import type { InternalEndpoint } from './dual-mode-listener.js';
 
 /** Maps a member's address and port to the endpoint to connect to, including TLS options. */
 export type EndpointResolver = (address: string, port: number) => Pick<Endpoint, 'host' | 'port' | 'tls'>;
@@ -323,4 +324,46 @@ function isoTime(text: string): string {
 
 function oneLine(name: string | undefined): string {
   return `'${(name ?? '').split('\n').join(', ')}'`;
+}
+
+/**
+ * Returns the `bind` directive for the server and the Sentinel. While TLS is being turned on or off, they listen only
+ * on the pod-local address, behind the agent's listener.
+ */
+export function bindOf({ tls, bind, local }: Pick<AgentSettings, 'tls' | 'bind' | 'local'>): string {
+  return tls?.transition ? local : bind;
+}
+
+/**
+ * The address and ports on which the server or Sentinel listens inside the pod. Undefined unless TLS is being turned on
+ * or off.
+ */
+export function internalEndpointOf(
+  { tls, local }: Pick<AgentSettings, 'tls' | 'local'>,
+  part: 'redis' | 'sentinel',
+): InternalEndpoint | undefined {
+  return tls?.transition && { host: local, ...tls.transition[part] };
+}
+
+/**
+ * Returns how this agent connects to members. While TLS is being turned on or off, the agent reaches its own server
+ * and Sentinel on their internal plaintext ports.
+ */
+export function endpointResolver(
+  settings: AgentSettings,
+  tlsStore: TlsStore | undefined,
+  resolved: MemberAddresses,
+): EndpointResolver {
+  if (!tlsStore) return (host, port) => ({ host, port });
+  const byName = addressesByName(settings, resolved);
+  const secure = tlsStore.resolver(ownName(settings), byName);
+  const transition = settings.tls?.transition;
+  if (!transition) return secure;
+  const plain: EndpointResolver = (address, port) => ({ host: byName.get(address) ?? address, port });
+  const outside = dialsTls(settings) ? secure : plain;
+  const { local, redisPort } = settings;
+  return (address, port) => {
+    if (address !== local) return outside(address, port);
+    return { host: local, port: (port === redisPort ? transition.redis : transition.sentinel).plain };
+  };
 }

@@ -9,13 +9,11 @@ import type { Logger } from '../../runtime/log.js';
 import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { Backoff, retry } from '../../runtime/retry.js';
 import { folderOf, readIncarnation } from '../catalog.js';
-import { replicaDumps } from '../dump.js';
 import type { BackupSource } from '../source.js';
 import type { Store } from '../store.js';
-import { takeBackup } from '../take.js';
-import { timeText, windowStart } from './coverage.js';
+import { replicaDumps, takeBackup } from '../take.js';
 import { findStartPoint, Recorder } from './recorder.js';
-import { archiveIn, type Segment, segmentsIn } from './segments.js';
+import { archiveIn, type Segment, segmentsIn, timeText, windowStart } from './segments.js';
 import { UploadQueue } from './upload-queue.js';
 
 const FIRST_RETRY_MS = 250;

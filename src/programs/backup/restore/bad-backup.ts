@@ -1,5 +1,5 @@
 import { Untranslatable } from '../../replication/engine.js';
-import { MalformedData } from '../../replication/rdb/malformed.js';
+import { MalformedData } from '../../replication/rdb/format.js';
 import { InvalidCopy } from '../../replication/receiving-topology.js';
 
 /** Thrown if the backup cannot be restored into this target. Retrying does not help. */

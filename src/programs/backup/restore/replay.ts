@@ -2,7 +2,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip, type Gunzip } from 'node:zlib';
 import { HEARTBEAT_HEADER } from '../../../contract/site.js';
 import { ANNOTATION, CommandFramer, type Frame } from '../../replication/framer.js';
-import { MalformedData } from '../../replication/rdb/malformed.js';
+import { MalformedData } from '../../replication/rdb/format.js';
 import type { CommandTable, CommandTranslator } from '../../replication/translate-command.js';
 import { TIMESTAMP_PREFIX } from '../archive/recorder.js';
 import { dayOf, nameOf, type Segment } from '../archive/segments.js';

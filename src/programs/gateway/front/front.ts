@@ -2,8 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Address } from '../../../redis/address.js';
 import { dial, type TlsConnectOptions } from '../../../redis/endpoint.js';
-import { type AddressMapper, rewriteAddresses } from './addresses.js';
-import { ReplyRewriter } from './reply-rewriter.js';
+import { type AddressMapper, ReplyRewriter, rewriteAddresses } from './reply-rewriter.js';
 import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
 
 export interface FrontOptions {

@@ -3,8 +3,8 @@ import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
 import { certificateReader } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';
-import { toExternal, toRelay } from './addresses.js';
 import { Front } from './front.js';
+import { toExternal, toRelay } from './reply-rewriter.js';
 
 /**
  * The proxies in front of a pod's Sentinel: one for in-cluster clients, and one for external clients. Either may be

@@ -19,9 +19,9 @@ import { NeedsTranslation, StreamMirror } from '../../replication/stream-mirror.
 import { retry } from '../../runtime/retry.js';
 import type { Task } from '../../runtime/task.js';
 import { ByteClient } from '../byte-client.js';
-import { assertCapacity, assertNotCluster } from '../capacity.js';
 import { isCommandUnavailable } from '../commands.js';
 import { whyNotReceive } from '../decide/advice.js';
+import { assertCapacity, assertNotCluster } from '../preflight.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';

@@ -7,7 +7,6 @@ import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
 import type { Task } from '../../runtime/task.js';
 import { ByteClient, bufferOf, ServerError } from '../byte-client.js';
-import { assertCapacity, assertNotCluster } from '../capacity.js';
 import { nullIfUnavailable } from '../commands.js';
 import {
   type CountedSides,
@@ -18,6 +17,7 @@ import {
 import { type Checkpoint, type EvictionCount, planSync, type StreamPosition } from '../decide/sync-plan.js';
 import { whyNotFenceable } from '../fence.js';
 import { MARKER_KEY } from '../marker.js';
+import { assertCapacity, assertNotCluster } from '../preflight.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';

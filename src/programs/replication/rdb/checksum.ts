@@ -1,5 +1,4 @@
-import { CHECKSUM_BYTES, END_MARK_BYTES, OPCODE } from './format.js';
-import { MalformedData } from './malformed.js';
+import { CHECKSUM_BYTES, END_MARK_BYTES, MalformedData, OPCODE } from './format.js';
 
 /** Checks the checksum at the end of a dump without parsing the dump. */
 export class TailChecksum {

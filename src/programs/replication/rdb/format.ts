@@ -90,3 +90,6 @@ export function encodeTime(time: number): Buffer {
 export function emptyDump(): Buffer[] {
   return [Buffer.from('REDIS0009'), Buffer.of(OPCODE.end), Buffer.alloc(CHECKSUM_BYTES)];
 }
+
+/** Thrown if a dump or a command stream does not follow its format. */
+export class MalformedData extends Error {}

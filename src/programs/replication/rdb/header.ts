@@ -1,6 +1,5 @@
 import { type EngineRelease, releaseOf } from '../engine.js';
-import { MAGIC_BYTES, OPCODE } from './format.js';
-import { MalformedData } from './malformed.js';
+import { MAGIC_BYTES, MalformedData, OPCODE } from './format.js';
 import { type Parsing, Reader } from './reader.js';
 
 export interface DumpHeader {

@@ -1,4 +1,4 @@
-import { MalformedData } from './malformed.js';
+import { MalformedData } from './format.js';
 
 /** The length in bytes of a listpack's header, which holds its size and its number of elements. */
 const HEADER = 6;

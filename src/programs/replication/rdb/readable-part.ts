@@ -1,10 +1,14 @@
-import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
-import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
+import { CHECKSUM_BYTES, MAGIC_BYTES, MalformedData, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { versionIn } from './header.js';
-import { MalformedData } from './malformed.js';
 import { type Parsing, Reader } from './reader.js';
-import { readMetadata } from './records.js';
-import { readModuleType, skipModuleFields, skipValue } from './skip-value.js';
+import {
+  FIELD_TTL_TYPES,
+  readHashFields,
+  readMetadata,
+  readModuleType,
+  skipModuleFields,
+  skipValue,
+} from './records.js';
 
 /** The start of a damaged dump, up to the last key that can be parsed. */
 export interface ReadablePart {

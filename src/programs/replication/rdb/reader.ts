@@ -1,4 +1,4 @@
-import { MalformedData } from './malformed.js';
+import { MalformedData } from './format.js';
 
 /** A parser that yields when it runs out of input, and continues after the next `feed()`. */
 export type Parsing<T> = Generator<undefined, T, undefined>;

@@ -1,8 +1,8 @@
 import type { RunningEngine } from '../engine.js';
-import { OPCODE, UnknownRecord } from './format.js';
+import { MalformedData, OPCODE, STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
+import { elementsOf } from './listpack.js';
 import type { Parsing, Reader } from './reader.js';
 import { checkModuleType } from './refusals.js';
-import { readModuleType, skipLengths, skipModuleFields } from './skip-value.js';
 
 /** The content of a record that is not a key. Expiry, idle time and frequency apply to the next key. */
 export interface RecordMetadata {
@@ -55,5 +55,199 @@ export function* readMetadata(reader: Reader, target?: RunningEngine): Parsing<R
     }
     default:
       throw new UnknownRecord(`opcode ${opcode}`);
+  }
+}
+
+export const STREAM_ID_BYTES = 16;
+export const TIME_BYTES = 8;
+
+/** Types that are stored as a single string. */
+const PACKED_TYPES = new Set<number>([
+  TYPE.string,
+  TYPE.hashZipmap,
+  TYPE.listZiplist,
+  TYPE.setIntset,
+  TYPE.sortedSetZiplist,
+  TYPE.hashZiplist,
+  TYPE.hashListpack,
+  TYPE.sortedSetListpack,
+  TYPE.setListpack,
+]);
+
+/**
+ * Reads past a value without decoding it. Module values and hashes with field TTLs have their own readers.
+ * @throws UnknownRecord - if the type is unknown
+ */
+export function* skipValue(reader: Reader, type: number): Parsing<void> {
+  if (PACKED_TYPES.has(type)) return yield* reader.skipString();
+  if (STREAM_TYPES.includes(type)) return yield* skipStream(reader, type, (_, section) => section);
+  switch (type) {
+    case TYPE.list:
+    case TYPE.set:
+    case TYPE.listQuicklist:
+      return yield* skipStrings(reader, yield* reader.length());
+    case TYPE.hash:
+      return yield* skipStrings(reader, 2 * (yield* reader.length()));
+    case TYPE.sortedSetAsText:
+      return yield* repeat(reader, function* () {
+        yield* reader.skipString();
+        const length = yield* reader.byte();
+        // The lengths from 253 on stand for NaN and the infinities.
+        if (length < 253) yield* reader.skip(length);
+      });
+    case TYPE.sortedSet:
+      return yield* repeat(reader, function* () {
+        yield* reader.skipString();
+        yield* reader.skip(8);
+      });
+    case TYPE.listQuicklist2:
+      return yield* repeat(reader, function* () {
+        yield* reader.length();
+        yield* reader.skipString();
+      });
+    default:
+      throw new UnknownRecord(`value type ${type}`);
+  }
+}
+
+/** Reads a count, and then that many items. */
+export function* repeat(reader: Reader, readItem: () => Parsing<void>): Parsing<void> {
+  for (let left = yield* reader.length(); left > 0; left--) yield* readItem();
+}
+
+export function* skipLengths(reader: Reader, count: number): Parsing<void> {
+  for (let left = count; left > 0; left--) yield* reader.length();
+}
+
+function* skipStrings(reader: Reader, count: number): Parsing<void> {
+  for (let left = count; left > 0; left--) if (reader.skipStringNow() === undefined) yield* reader.skipString();
+}
+
+const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+/**
+ * Reads the ID at the start of a module's data, and returns the name of the data type. The ID consists of the name
+ * (nine characters of 6 bits each) and a version.
+ */
+export function* readModuleType(reader: Reader): Parsing<string> {
+  const id = (yield* reader.bigLength()) >> 10n;
+  return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join(
+    '',
+  );
+}
+
+/** Reads past the tagged fields that follow a module ID. */
+export function* skipModuleFields(reader: Reader): Parsing<void> {
+  for (let tag = yield* reader.length(); tag !== 0; tag = yield* reader.length()) {
+    if (tag === 1 || tag === 2) yield* reader.length();
+    else if (tag === 3) yield* reader.skip(4);
+    else if (tag === 4) yield* reader.skip(8);
+    else if (tag === 5) yield* reader.skipString();
+    else throw new MalformedData(`invalid tag ${tag} in a module's data`);
+  }
+}
+
+/**
+ * A callback for the newer sections of a Redis stream's RDB encoding, which older RDB versions lack.
+ * @param since the first RDB value type that has this section
+ * @param section a parser that skips the section. It returns true if the section holds data that must not be dropped,
+ *   because applications need it.
+ */
+export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
+
+export function* skipStream(reader: Reader, type: number, readSection: StreamSectionReader): Parsing<void> {
+  yield* skipStrings(reader, 2 * (yield* reader.length()));
+  // The number of entries and the last ID.
+  yield* skipLengths(reader, 3);
+  // The first ID, the highest deleted ID and the number of added entries.
+  if (type >= TYPE.stream2) yield* readSection(TYPE.stream2, skipLengths(reader, 5));
+  yield* repeat(reader, () => skipGroup(reader, type, readSection));
+  if (type >= TYPE.stream4) yield* readSection(TYPE.stream4, skipProducers(reader));
+}
+
+function* skipGroup(reader: Reader, type: number, readSection: StreamSectionReader): Parsing<void> {
+  yield* reader.skipString();
+  yield* skipLengths(reader, 2);
+  // The number of entries that the group has read.
+  if (type >= TYPE.stream2) yield* readSection(TYPE.stream2, skipLengths(reader, 1));
+  yield* repeat(reader, function* () {
+    yield* reader.skip(STREAM_ID_BYTES + TIME_BYTES);
+    yield* reader.length();
+  });
+  yield* repeat(reader, function* () {
+    yield* reader.skipString();
+    yield* reader.skip(TIME_BYTES);
+    // The time at which the consumer last received an entry.
+    if (type >= TYPE.stream3) yield* readSection(TYPE.stream3, reader.skip(TIME_BYTES));
+    yield* skipIds(reader);
+  });
+  // The entries that consumers released with XNACK.
+  if (type >= TYPE.stream5) yield* readSection(TYPE.stream5, skipIds(reader));
+}
+
+/** Skips a list of stream IDs, and returns whether the list had any. */
+export function* skipIds(reader: Reader): Parsing<boolean> {
+  const count = yield* reader.length();
+  yield* reader.skip(STREAM_ID_BYTES * count);
+  return count > 0;
+}
+
+/**
+ * Skips the message IDs that a stream stores to detect duplicates from idempotent producers. Losing these IDs is
+ * acceptable, because they expire after minutes anyway.
+ */
+export function* skipProducers(reader: Reader): Parsing<void> {
+  yield* skipLengths(reader, 2);
+  yield* repeat(reader, function* () {
+    yield* reader.skipString();
+    yield* repeat(reader, function* () {
+      yield* reader.skipString();
+      yield* skipLengths(reader, 2);
+    });
+  });
+  yield* skipLengths(reader, 2);
+}
+
+export const FIELD_TTL_TYPES: readonly number[] = [
+  TYPE.valkeyHashWithTtls,
+  TYPE.hashWithTtls,
+  TYPE.hashListpackWithTtls,
+];
+
+export interface FieldVisitor {
+  count?(fields: number): void;
+  /**
+   * Called for each field of the hash.
+   * @param expiresAt in milliseconds since 1970, or undefined if the field has no TTL
+   */
+  field(name: Buffer, value: Buffer, expiresAt: number | undefined): void;
+}
+
+export function* readHashFields(reader: Reader, type: number, visitor: FieldVisitor): Parsing<void> {
+  const earliest = type === TYPE.valkeyHashWithTtls ? 0 : yield* reader.time();
+  if (type === TYPE.hashListpackWithTtls) return visitListpack(yield* reader.string(), visitor);
+  const count = yield* reader.length();
+  visitor.count?.(count);
+  for (let left = count; left > 0; left--) {
+    // Redis stores the expiry time before the field, as (time - the hash's earliest expiry time + 1). Valkey stores the
+    // absolute time after the field.
+    const distance = type === TYPE.hashWithTtls ? yield* reader.length() : 0;
+    const name = reader.stringNow() ?? (yield* reader.string());
+    const value = reader.stringNow() ?? (yield* reader.string());
+    if (type === TYPE.hashWithTtls) {
+      visitor.field(name, value, distance > 0 ? earliest + distance - 1 : undefined);
+    } else {
+      const expiresAt = yield* reader.time();
+      visitor.field(name, value, expiresAt >= 0 ? expiresAt : undefined);
+    }
+  }
+}
+
+function visitListpack(listpack: Buffer, visitor: FieldVisitor): void {
+  const elements = [...elementsOf(listpack)];
+  if (elements.length % 3 !== 0) throw new MalformedData('a hash has an incomplete field');
+  visitor.count?.(elements.length / 3);
+  for (let at = 0; at < elements.length; at += 3) {
+    visitor.field(elements[at] as Buffer, elements[at + 1] as Buffer, Number(elements[at + 2]) || undefined);
   }
 }

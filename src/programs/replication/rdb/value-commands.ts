@@ -1,15 +1,14 @@
 import type { Argument } from '../../../redis/encode.js';
 import type { RunningEngine } from '../engine.js';
 import { crc64 } from './checksum.js';
-import { translatedType, translateValue } from './convert.js';
-import { Copier } from './copier.js';
+import { Copier, translatedType, translateValue } from './convert.js';
 import { STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
-import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
 import { elementsOf } from './listpack.js';
 import type { Parsing, Reader } from './reader.js';
-import type { RecordMetadata } from './records.js';
-import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
 import {
+  FIELD_TTL_TYPES,
+  type RecordMetadata,
+  readHashFields,
   readModuleType,
   repeat,
   STREAM_ID_BYTES,
@@ -19,7 +18,8 @@ import {
   skipProducers,
   skipValue,
   TIME_BYTES,
-} from './skip-value.js';
+} from './records.js';
+import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
 
 /**
  * The size of the largest value that is written with one RESTORE. A larger value is written in several commands, so

@@ -6,8 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
 import { formatChecked } from '../../../../src/programs/agent/common/files.js';
 import { listFiles, readManifest } from '../../../../src/programs/agent/observe/append-only.js';
-import { CHECKSUMS_FILE } from '../../../../src/programs/agent/observe/checksums.js';
-import { checkIncrements } from '../../../../src/programs/agent/observe/increments.js';
+import { CHECKSUMS_FILE, checkIncrements } from '../../../../src/programs/agent/observe/increments.js';
 import { markCommands } from '../../../../src/programs/agent/observe/marks.js';
 import { temporary } from '../../../support/agent/engine.js';
 

@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { EngineContainer } from '../../../../src/programs/agent/observe/container.js';
-import { ExitWatch } from '../../../../src/programs/agent/observe/exit-watch.js';
+import { type EngineContainer, ExitWatch } from '../../../../src/programs/agent/observe/container.js';
 
 const GIB = 2 ** 30;
 

@@ -1,8 +1,7 @@
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { LongPolls } from '../../../../src/programs/agent/http/long-polls.js';
-import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
+import { type AgentEndpoints, LongPolls, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 
 const PORT = 8379;

@@ -3,9 +3,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { signOrder } from '../../../../src/contract/order-signature.js';
 import { INCARNATION_PATH, type IncarnationStatus, SIGNATURE_HEADER } from '../../../../src/contract/receiving.js';
 import { IncarnationDriver } from '../../../../src/programs/agent/drive/incarnation.js';
-import { LongPolls } from '../../../../src/programs/agent/http/long-polls.js';
-import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
-import type { ActivePasswords } from '../../../../src/programs/agent/render/directives.js';
+import { type AgentEndpoints, LongPolls, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
+import type { ActivePasswords } from '../../../../src/programs/agent/render/config-files.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { observedState } from '../../../support/agent/observed-state.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/member-names.js';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/dns.js';
 import { isLeaseRenewal } from '../../../../src/programs/agent/observe/subscription.js';
 
 it.each([

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
 import { serverAddressesPath } from '../../../../src/programs/agent/config/paths.js';
-import { memberNamesOf } from '../../../../src/programs/agent/discovery/member-names.js';
+import { memberNamesOf } from '../../../../src/programs/agent/discovery/dns.js';
 import { readSentinelState } from '../../../../src/programs/agent/observe/sentinel-state.js';
 import { announcedAddresses } from '../../../../src/programs/agent/tls/tls-store.js';
 import { temporary } from '../../../support/agent/engine.js';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import type { Contact } from '../../../../src/programs/agent/decide/observed-state.js';
-import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/member-names.js';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/dns.js';
 import { PeerPoller } from '../../../../src/programs/agent/drive/peer.js';
 import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/peer-state.js';
 import { RespConnection } from '../../../../src/programs/agent/observe/link.js';
@@ -19,7 +19,8 @@ async function contactWith(answer: (socket: Socket) => string | undefined): Prom
   const now = () => clock.now();
   const told = new Promise<void>((resolve) => {
     const peer = new PeerPoller({
-      connection: (events) => new RespConnection({ ...server.endpoint, keys: {}, endpointOf: (host, port) => ({ host, port }), now }, events),
+      connection: (events) =>
+        new RespConnection({ ...server.endpoint, keys: {}, endpointOf: (host, port) => ({ host, port }), now }, events),
       seen,
       now,
       queries: serverQueries(seen, IDENTITY_NAMES),

@@ -3,12 +3,14 @@ import {
   type BaseDump,
   flushesOf,
   missingIn,
+  nameOf,
+  parseSegmentName,
   planBeforeFlush,
   planFor,
+  type Segment,
   windowStart,
   windowsOf,
-} from '../../../../src/programs/backup/archive/coverage.js';
-import { nameOf, parseSegmentName, type Segment } from '../../../../src/programs/backup/archive/segments.js';
+} from '../../../../src/programs/backup/archive/segments.js';
 
 const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];

@@ -3,7 +3,7 @@ import type { SiteStatus } from '../../../../src/contract/site.js';
 import { Bridge } from '../../../../src/programs/bridge/bridge.js';
 import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
-import * as replaceData from '../../../../src/programs/replication/replace-data.js';
+import * as replaceData from '../../../../src/programs/replication/receiving-topology.js';
 import { deferred } from '../../../../src/programs/runtime/task.js';
 import { PolledConnection } from '../../../../src/redis/client.js';
 import { parseInfo } from '../../../../src/redis/info.js';

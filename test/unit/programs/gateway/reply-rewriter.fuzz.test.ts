@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { rewriteAddresses } from '../../../../src/programs/gateway/front/addresses.js';
-import { ReplyRewriter } from '../../../../src/programs/gateway/front/reply-rewriter.js';
+import { ReplyRewriter, rewriteAddresses } from '../../../../src/programs/gateway/front/reply-rewriter.js';
 import { ProtocolError } from '../../../../src/redis/parser.js';
 
 /** A RESP value that renders its bulk strings through a function. */

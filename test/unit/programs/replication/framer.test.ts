@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CommandFramer, type Frame, MAX_FRAME_BYTES } from '../../../../src/programs/replication/framer.js';
-import { MalformedData } from '../../../../src/programs/replication/rdb/malformed.js';
+import { MalformedData } from '../../../../src/programs/replication/rdb/format.js';
 import { silencePublish } from '../../../../src/programs/replication/translate-command.js';
 import { encodeCommands } from '../../../../src/redis/encode.js';
 

@@ -1,8 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { LongPolls } from '../../../../../src/programs/agent/http/long-polls.js';
-import { type AgentEndpoints, serveEndpoints } from '../../../../../src/programs/agent/http/server.js';
+import { type AgentEndpoints, LongPolls, serveEndpoints } from '../../../../../src/programs/agent/http/server.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';
 
 describe('the HTTP server', () => {

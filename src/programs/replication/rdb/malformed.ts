@@ -1,2 +1,0 @@
-/** Thrown if a dump or a command stream does not follow its format. */
-export class MalformedData extends Error {}
