@@ -6,7 +6,17 @@ import { NO_COORDINATOR, type Term } from '../protocol/state.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { addressOf, HEARTBEAT_MS, isWritable, ordinalOf, recentReport } from './reports.js';
-import { freshInfo, freshView, isOpaque, otherServers, receivesFromMaster, runningInfo } from './views.js';
+import {
+  describeSentinelShortage,
+  freshInfo,
+  freshView,
+  isOpaque,
+  majority,
+  otherServers,
+  receivesFromMaster,
+  reportedMaster,
+  runningInfo,
+} from './views.js';
 
 const VIEW_MAX_AGE_MS = 1500;
 /** How long the Sentinels may report another member before the master's agent corrects them. */
@@ -79,11 +89,10 @@ export function detectFailure(
   // After a certificate has expired, only the existing connections work. A new master would have no replicas.
   const isRejected = isReplicating && isOpaque(observed.servers.get(addressOf(observed, term.master) ?? ''));
   if (isRejected || !isConsideredDown(observed, term.epoch)) {
-    return idle(
-      undefined,
-      `the master, server ${term.master}, does not reply. Waiting for the Sentinels to agree`,
-      needs,
-    );
+    const { answered } = reportedMaster(observed, now - VIEW_MAX_AGE_MS);
+    const hasShortage = answered < majority(plan.sentinels.length);
+    const why = hasShortage ? describeSentinelShortage(observed, answered) : 'Waiting for the Sentinels to agree';
+    return idle(undefined, `the master, server ${term.master}, does not reply. ${why}`, needs);
   }
   return idle({ reason: 'master-down' }, 'a quorum of the Sentinels considers the master down', needs);
 }
