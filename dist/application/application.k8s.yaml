@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-baa0cad6
-      ConfigMap/application-agent-d5776711
+      ConfigMap/application-agent-87f5f854
+      ConfigMap/application-agent-56c2eb56
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -916,9 +916,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-baa0cad6
+                  name: application-agent-87f5f854
               - configMap:
-                  name: application-agent-d5776711
+                  name: application-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288

@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-ca81ed63
+  name: cache-auth-b3cd0354
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -263,7 +263,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-3891f5ba
+                  name: cache-auth-3d152dde
 ---
 apiVersion: v1
 kind: Service
@@ -679,14 +679,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-baa0cad6
-      ConfigMap/cache-agent-d5776711
-      ConfigMap/cache-auth-3891f5ba
+      ConfigMap/cache-agent-87f5f854
+      ConfigMap/cache-agent-56c2eb56
+      ConfigMap/cache-auth-3d152dde
       ConfigMap/cache-config-60f32488
-      ConfigMap/cache-verify-d0be6ffb
-      ConfigMap/cache-verify-65e60461
-      Job.batch/cache-auth-ca81ed63
-      Job.batch/cache-verify-e674c6c4
+      ConfigMap/cache-verify-19f769a0
+      ConfigMap/cache-verify-792501c9
+      Job.batch/cache-auth-b3cd0354
+      Job.batch/cache-verify-dfc36728
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1055,9 +1055,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-baa0cad6
+                  name: cache-agent-87f5f854
               - configMap:
-                  name: cache-agent-d5776711
+                  name: cache-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -1316,7 +1316,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-e674c6c4
+  name: cache-verify-dfc36728
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1404,9 +1404,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-d0be6ffb
+                  name: cache-verify-19f769a0
               - configMap:
-                  name: cache-verify-65e60461
+                  name: cache-verify-792501c9
         - name: password
           secret:
             defaultMode: 288

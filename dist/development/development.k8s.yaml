@@ -566,12 +566,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-baa0cad6
-      ConfigMap/development-agent-d5776711
+      ConfigMap/development-agent-87f5f854
+      ConfigMap/development-agent-56c2eb56
       ConfigMap/development-config-8d852b23
-      ConfigMap/development-verify-d0be6ffb
-      ConfigMap/development-verify-65e60461
-      Job.batch/development-verify-e311a5d4
+      ConfigMap/development-verify-19f769a0
+      ConfigMap/development-verify-792501c9
+      Job.batch/development-verify-006de3f1
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -942,9 +942,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-baa0cad6
+                  name: development-agent-87f5f854
               - configMap:
-                  name: development-agent-d5776711
+                  name: development-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -1186,7 +1186,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-e311a5d4
+  name: development-verify-006de3f1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1274,9 +1274,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-d0be6ffb
+                  name: development-verify-19f769a0
               - configMap:
-                  name: development-verify-65e60461
+                  name: development-verify-792501c9
         - name: password
           secret:
             defaultMode: 288

@@ -623,13 +623,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-baa0cad6
-      ConfigMap/observed-agent-d5776711
+      ConfigMap/observed-agent-87f5f854
+      ConfigMap/observed-agent-56c2eb56
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-d0be6ffb
-      ConfigMap/observed-verify-65e60461
-      Job.batch/observed-verify-3e104703
+      ConfigMap/observed-verify-19f769a0
+      ConfigMap/observed-verify-792501c9
+      Job.batch/observed-verify-a9cb5aa3
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1044,9 +1044,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-baa0cad6
+                  name: observed-agent-87f5f854
               - configMap:
-                  name: observed-agent-d5776711
+                  name: observed-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -4529,7 +4529,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-3e104703
+  name: observed-verify-a9cb5aa3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4621,9 +4621,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-d0be6ffb
+                  name: observed-verify-19f769a0
               - configMap:
-                  name: observed-verify-65e60461
+                  name: observed-verify-792501c9
         - name: password
           secret:
             defaultMode: 288

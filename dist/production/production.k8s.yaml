@@ -579,12 +579,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-baa0cad6
-      ConfigMap/production-agent-d5776711
+      ConfigMap/production-agent-87f5f854
+      ConfigMap/production-agent-56c2eb56
       ConfigMap/production-config-f4449c74
-      ConfigMap/production-verify-d0be6ffb
-      ConfigMap/production-verify-65e60461
-      Job.batch/production-verify-560f8d02
+      ConfigMap/production-verify-19f769a0
+      ConfigMap/production-verify-792501c9
+      Job.batch/production-verify-abb04981
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -952,9 +952,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-baa0cad6
+                  name: production-agent-87f5f854
               - configMap:
-                  name: production-agent-d5776711
+                  name: production-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -1206,7 +1206,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-560f8d02
+  name: production-verify-abb04981
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1294,9 +1294,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-d0be6ffb
+                  name: production-verify-19f769a0
               - configMap:
-                  name: production-verify-65e60461
+                  name: production-verify-792501c9
         - name: password
           secret:
             defaultMode: 288

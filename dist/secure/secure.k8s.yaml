@@ -601,12 +601,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-baa0cad6
-      ConfigMap/secure-agent-d5776711
+      ConfigMap/secure-agent-87f5f854
+      ConfigMap/secure-agent-56c2eb56
       ConfigMap/secure-config-2f63c968
-      ConfigMap/secure-verify-d0be6ffb
-      ConfigMap/secure-verify-65e60461
-      Job.batch/secure-verify-7caa8f23
+      ConfigMap/secure-verify-19f769a0
+      ConfigMap/secure-verify-792501c9
+      Job.batch/secure-verify-fbd1c8b4
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1057,9 +1057,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-baa0cad6
+                  name: secure-agent-87f5f854
               - configMap:
-                  name: secure-agent-d5776711
+                  name: secure-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -1343,7 +1343,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-7caa8f23
+  name: secure-verify-fbd1c8b4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1442,9 +1442,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-d0be6ffb
+                  name: secure-verify-19f769a0
               - configMap:
-                  name: secure-verify-65e60461
+                  name: secure-verify-792501c9
         - name: password
           secret:
             defaultMode: 288

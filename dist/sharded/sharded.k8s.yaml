@@ -546,8 +546,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-baa0cad6
-      ConfigMap/shard-a-agent-d5776711
+      ConfigMap/shard-a-agent-87f5f854
+      ConfigMap/shard-a-agent-56c2eb56
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -912,9 +912,9 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-baa0cad6
+                  name: shard-a-agent-87f5f854
               - configMap:
-                  name: shard-a-agent-d5776711
+                  name: shard-a-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -1618,8 +1618,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-baa0cad6
-      ConfigMap/shard-b-agent-d5776711
+      ConfigMap/shard-b-agent-87f5f854
+      ConfigMap/shard-b-agent-56c2eb56
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1984,9 +1984,9 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-baa0cad6
+                  name: shard-b-agent-87f5f854
               - configMap:
-                  name: shard-b-agent-d5776711
+                  name: shard-b-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
@@ -2690,8 +2690,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-baa0cad6
-      ConfigMap/shard-c-agent-d5776711
+      ConfigMap/shard-c-agent-87f5f854
+      ConfigMap/shard-c-agent-56c2eb56
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -3056,9 +3056,9 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-baa0cad6
+                  name: shard-c-agent-87f5f854
               - configMap:
-                  name: shard-c-agent-d5776711
+                  name: shard-c-agent-56c2eb56
         - name: auth
           secret:
             defaultMode: 288
