@@ -52,8 +52,8 @@ export {
   type SpreadOptions,
   type Toleration,
 } from './constructs/kube/pod-options.js';
+export type { TlsKeys } from './constructs/kube/pod-template.js';
 export type { NamedResource, NamedSecret, NameOrResource } from './constructs/kube/reference.js';
-export type { TlsKeys } from './constructs/kube/tls-volume.js';
 export type { DashboardOptions } from './constructs/metrics/dashboard/dashboard.js';
 export type { MonitorKind, MonitorOptions } from './constructs/metrics/monitors.js';
 export type { AlertRuleOptions } from './constructs/metrics/rules/alerts.js';
@@ -107,4 +107,4 @@ export { RedisSentinel } from './constructs/topology/redis-sentinel.js';
 export { Sentinels, type SeparateSentinelsOptions } from './constructs/topology/sentinels.js';
 export { Drill, type DrillOptions, type VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineOptions } from './contract/engine/engine.js';
-export type { Component, Labels } from './contract/labels.js';
+export type { Component, Labels } from './contract/names.js';

@@ -2,8 +2,7 @@ import { CommanderError } from '@commander-js/extra-typings';
 import { formatLocation, type Problem, TopologyFileError } from '../topology-file/problem.js';
 import type { Subcommand } from './commands/subcommand.js';
 import { program, withCommandName } from './program.js';
-import { EXIT, PROGRAM, UsageError } from './shared/command.js';
-import { Interrupted } from './shared/interrupt.js';
+import { EXIT, Interrupted, PROGRAM, UsageError } from './shared/command.js';
 import { colored, printError, printJson } from './shared/terminal.js';
 
 void main(process.argv.slice(2));

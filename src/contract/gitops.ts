@@ -1,6 +1,6 @@
 // The annotations that control how Argo CD, Flux and Helm treat an object. Each tool ignores those of the others, so the
 // same manifests work with all of them.
-import type { Labels } from './labels.js';
+import type { Labels } from './names.js';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const COMPARE_OPTIONS = 'argocd.argoproj.io/compare-options';

@@ -1,7 +1,6 @@
-import { formatAddress } from './address.js';
 import { ask, Connection } from './connection.js';
 import type { Argument } from './encode.js';
-import type { Endpoint } from './endpoint.js';
+import { type Endpoint, formatAddress } from './endpoint.js';
 import { type Info, infoIn, parseInfo } from './info.js';
 import { describe, type Failure, type Outcome, type Reply } from './outcome.js';
 

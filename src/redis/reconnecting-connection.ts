@@ -2,9 +2,8 @@ import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Connection } from './connection.js';
 import type { Endpoint } from './endpoint.js';
-import { type Discovery, findMaster, type SentinelSender } from './find-master.js';
 import { describe, type Failure, type Outcome } from './outcome.js';
-import { reportedAddress } from './sentinel.js';
+import { type Discovery, findMaster, reportedAddress, type SentinelSender } from './sentinel.js';
 
 /**
  * An event that is passed to `onEvent`, together with a `detail` text.

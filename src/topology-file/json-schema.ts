@@ -1,5 +1,5 @@
 import type { JsonSchema } from '../constructs/schema/value-kind.js';
-import { topologyKeys } from '../constructs/topology/keys.js';
+import { topologyKeys } from '../constructs/topology/props.js';
 import { keyDocs } from './key-docs.js';
 
 /** The path of the published JSON Schema in the repository and the package. */

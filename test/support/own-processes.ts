@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { onExit } from '../../src/cli/shared/interrupt.js';
+import { onExit } from '../../src/cli/shared/command.js';
 
 const running = new Set<ChildProcess>();
 let isWatching = false;

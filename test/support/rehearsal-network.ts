@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { onExit } from '../../src/cli/shared/interrupt.js';
+import { onExit } from '../../src/cli/shared/command.js';
 
 const CONTAINERS = ['redis', 'sentinel', 'agent', 'gateway'] as const;
 export type ContainerName = (typeof CONTAINERS)[number];

@@ -1,6 +1,6 @@
 import { entriesOf } from '../../src/constructs/schema/mappings.js';
 import type { ValueKind } from '../../src/constructs/schema/value-kind.js';
-import { GROUPS } from '../../src/constructs/topology/keys.js';
+import { GROUPS } from '../../src/constructs/topology/props.js';
 import { keyDocs } from '../../src/topology-file/key-docs.js';
 
 type KeyGroup = (typeof GROUPS)[number];

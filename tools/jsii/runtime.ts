@@ -3,7 +3,7 @@
 import type { Duration, Size } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { ReadContext } from '../../src/constructs/schema/read-context.js';
-import { topologyKeys } from '../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../src/constructs/topology/props.js';
 import { RedisSentinel, TopologyValidationError } from '../../src/index.js';
 import { propsShape, type Shape, type Struct } from './model.js';
 

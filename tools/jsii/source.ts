@@ -1,4 +1,4 @@
-import { topologyKeys } from '../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../src/constructs/topology/props.js';
 import { topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { type Enum, type Field, memberName, propsShape, type Schema, type Shape, type Struct } from './model.js';
 

@@ -1,7 +1,6 @@
 import type { backupCommand } from '../commands/recovery.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
-import type { OptionsOf } from '../shared/command.js';
-import { interruptible } from '../shared/interrupt.js';
+import { interruptible, type OptionsOf } from '../shared/command.js';
 import { targetOf } from '../shared/target.js';
 import { printResult, withProgress } from '../shared/terminal.js';
 

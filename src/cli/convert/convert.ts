@@ -1,11 +1,9 @@
 import { stringify } from 'yaml';
 import { ReadContext } from '../../constructs/schema/read-context.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
-import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
-import type { NamedProps } from '../../constructs/topology/props.js';
+import { GROUPS, type NamedProps, topologyKeys } from '../../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
-import { clientLabels } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { clientLabels, objectNames } from '../../contract/names.js';
 import { escapeControls, wrapped } from '../shared/terminal.js';
 import { type KeyPath, TopologyDraft } from './draft.js';
 import { shape } from './shape.js';

@@ -1,8 +1,7 @@
 import { basename, extname } from 'node:path';
 import { alignColumns } from '../../contract/table.js';
 import { schemaLine } from '../../topology-file/json-schema.js';
-import { parseTopology } from '../../topology-file/load.js';
-import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
+import { MAX_FOREIGN_BYTES, parseTopology, readTopologyText, STDIN } from '../../topology-file/load.js';
 import type { convertCommand } from '../commands/local.js';
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
 import { type OptionsOf, packageDir } from '../shared/command.js';

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Labels } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { type Labels, objectNames } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { MoverPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';

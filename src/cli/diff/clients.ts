@@ -1,12 +1,11 @@
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
-import { INSTANCE, topologyOf } from '../../contract/labels.js';
+import { INSTANCE, topologyOf } from '../../contract/names.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
-import { textOf } from './normalize.js';
-import type { TopologyManifest } from './topology-manifest.js';
+import { type TopologyManifest, textOf } from './topology-manifest.js';
 
 /** The rules for changes that affect clients: addresses, passwords, TLS and network access. */
 export const CLIENTS: readonly DiffRule[] = [

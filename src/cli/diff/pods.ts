@@ -1,11 +1,10 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
-import type { Component } from '../../contract/labels.js';
+import type { Component } from '../../contract/names.js';
 import { containersOf, type Workload } from '../shared/kubernetes.js';
 import { counted, listed } from '../shared/phrases.js';
 import { DEGRADED_UPDATE_GUIDE, updateRisk } from '../status/update-findings.js';
 import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
-import { templateText, textOf } from './normalize.js';
-import type { TopologyManifest } from './topology-manifest.js';
+import { type TopologyManifest, templateText, textOf } from './topology-manifest.js';
 
 /** The rules for changes that replace, add or remove pods. */
 export const PODS: readonly DiffRule[] = [

@@ -1,10 +1,9 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
-import type { Component } from '../../contract/labels.js';
+import type { Component } from '../../contract/names.js';
 import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
 import { counted, roundedSize } from '../shared/phrases.js';
 import type { DiffFinding, DiffRule, DiffSides, RuleFinding } from './finding.js';
-import { textOf } from './normalize.js';
-import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
+import { claimsOf, storageOf, type TopologyManifest, textOf } from './topology-manifest.js';
 
 const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 

@@ -1,7 +1,7 @@
 import { type AnyEntries, correctPathOf, entriesOf, pathsOf } from '../../constructs/schema/mappings.js';
 import { nearest } from '../../constructs/schema/nearest.js';
 import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
-import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
+import { GROUPS, topologyKeys } from '../../constructs/topology/props.js';
 import { alignColumns } from '../../contract/table.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import { keyDocs } from '../../topology-file/key-docs.js';

@@ -1,6 +1,5 @@
 import { HASHED_INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
-import { TOPOLOGY } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { objectNames, TOPOLOGY } from '../../contract/names.js';
 import type { pruneCommand } from '../commands/operations.js';
 import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
 import type { OptionsOf } from '../shared/command.js';

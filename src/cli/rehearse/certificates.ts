@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
+import { TLS_FILES } from '../../constructs/kube/pod-template.js';
 
 /** A certificate, its private key and the CA bundle, in PEM format. */
 export interface IssuedCertificate {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
+import { TLS_FILES } from '../../constructs/kube/pod-template.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { TlsConnectOptions } from '../../redis/endpoint.js';
 import { nameOf } from './addresses.js';

@@ -1,6 +1,6 @@
 import type { Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
 import { EXPORTER, VOLUMES } from '../../constructs/kube/container.js';
-import { type Component, POD_NAME_LABEL, selector } from '../../contract/labels.js';
+import { type Component, POD_NAME_LABEL, selector } from '../../contract/names.js';
 import {
   configMapsIn,
   containersOf,

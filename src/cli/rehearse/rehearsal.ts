@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { OLDEST_VERSION } from '../../contract/engine/engine.js';
 import { isAtLeast } from '../../contract/versions/version.js';
 import { within } from '../../redis/timer.js';
-import { onExit } from '../shared/interrupt.js';
+import { onExit } from '../shared/command.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
 import { type Binaries, type EngineName, gatherBinaries, Modules, type ShellKind } from './binaries.js';

@@ -1,9 +1,8 @@
 import { ask } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Discovery } from '../../redis/find-master.js';
 import { parseInfo } from '../../redis/info.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
-import { type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
+import { type Discovery, type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
 import type { RehearsalEndpoints } from './endpoints.js';
 
 /** The timeout for polling a process that may be hung. It is short, because the caller polls again. */

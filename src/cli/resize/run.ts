@@ -1,12 +1,10 @@
 import { basename } from 'node:path';
 import type { resizeCommand } from '../commands/operations.js';
-import { textOf } from '../diff/normalize.js';
 import { namespaceOf, sideOf } from '../diff/run.js';
-import { claimsOf, storageOf } from '../diff/topology-manifest.js';
+import { claimsOf, storageOf, textOf } from '../diff/topology-manifest.js';
 import { outputFolderOf } from '../shared/charts.js';
-import type { OptionsOf } from '../shared/command.js';
+import { interruptible, type OptionsOf } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
-import { interruptible } from '../shared/interrupt.js';
 import { asInvoked, Kubectl, type KubectlResult, withTargetFlags } from '../shared/kubectl.js';
 import { gitOpsToolOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
 import { roundedSize } from '../shared/phrases.js';

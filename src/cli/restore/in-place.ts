@@ -1,6 +1,6 @@
 import { type InPlaceRequest, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
-import { COMPONENT } from '../../contract/labels.js';
+import { COMPONENT } from '../../contract/names.js';
 import { hasReadOnlyData, isRestoring, isSyncedStandby } from '../../contract/receiving.js';
 import { type DataSummary, describeReplacement, whyNotReplace } from '../../contract/replacement.js';
 import { incarnationsOf } from '../shared/agents.js';

@@ -4,9 +4,8 @@ import type { CronJobSpec, CronJobStatus, JobSpec, JobStatus } from 'kubernetes-
 import type { Container } from 'kubernetes-types/core/v1.js';
 import type { BackupEvent } from '../../contract/backup.js';
 import { CATALOG_VERSION, type Catalog } from '../../contract/backups/catalog.js';
-import { RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLog } from '../../contract/log.js';
-import { type Names, objectNames } from '../../contract/names.js';
+import { type Names, objectNames, RUN_LABEL } from '../../contract/names.js';
 import { describePodProblem, podProblem } from '../status/pod-problem.js';
 import type { Kubectl } from './kubectl.js';
 import { type KubeObject, newestFirst, type Pod, type Resource } from './kubernetes.js';

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { ANY_TOPOLOGY, type Labels, topologyOf } from '../../contract/labels.js';
+import { ANY_TOPOLOGY, type Labels, topologyOf } from '../../contract/names.js';
 import type { KubeObject } from './kubernetes.js';
 
 /** The cluster and namespace that kubectl uses. */

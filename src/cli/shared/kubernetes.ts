@@ -9,7 +9,7 @@ import type {
 } from 'kubernetes-types/core/v1.js';
 import type { LabelSelector, ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import type { InventoryEntry } from '../../contract/inventory.js';
-import { COMPONENT, type Labels, MANAGED_BY } from '../../contract/labels.js';
+import { COMPONENT, type Labels, MANAGED_BY } from '../../contract/names.js';
 
 /** Any Kubernetes object. Unlike in `kubernetes-types`, `apiVersion`, `kind` and `metadata.name` are required. */
 export interface KubeObject {

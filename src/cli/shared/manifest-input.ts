@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { MANAGED_BY, topologyOf } from '../../contract/labels.js';
-import { readTopologyText } from '../../topology-file/read.js';
+import { MANAGED_BY, topologyOf } from '../../contract/names.js';
+import { readTopologyText } from '../../topology-file/load.js';
 import { belowCharts, findFile, isFolder, isGenerated, isName, namesIn } from './charts.js';
 import { UsageError } from './command.js';
 import { isServerSet, type KubeObject } from './kubernetes.js';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
-import type { Labels } from '../../contract/labels.js';
+import type { Labels } from '../../contract/names.js';
 import type { Resource } from './kubernetes.js';
 
 export type Service = Resource<ServiceSpec>;

@@ -1,8 +1,7 @@
 import { Schedule } from '../../constructs/kube/schedule.js';
 import type { ArchiveStatus, BackupEvent } from '../../contract/backup.js';
-import { COMPONENT } from '../../contract/labels.js';
 import { parseLog } from '../../contract/log.js';
-import { objectNames } from '../../contract/names.js';
+import { COMPONENT, objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import {
   BACKUP_CONTAINER,

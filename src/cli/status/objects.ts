@@ -7,8 +7,7 @@ import {
   parseInventory,
   referenceOf,
 } from '../../contract/inventory.js';
-import { COMPONENT, RUN_LABEL, TOPOLOGY } from '../../contract/labels.js';
-import { type Names, objectNames } from '../../contract/names.js';
+import { COMPONENT, type Names, objectNames, RUN_LABEL, TOPOLOGY } from '../../contract/names.js';
 import { groupBy } from '../shared/collections.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
 import {

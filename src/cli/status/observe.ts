@@ -1,7 +1,6 @@
 import { parseAgentStatus } from '../../contract/agent-status.js';
 import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/connection-test.js';
-import { COMPONENT } from '../../contract/labels.js';
-import { type Names, objectNames } from '../../contract/names.js';
+import { COMPONENT, type Names, objectNames } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { inParallel } from '../shared/collections.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';

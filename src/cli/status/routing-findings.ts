@@ -1,5 +1,5 @@
 import type { ConnectionTest } from '../../contract/connection-test.js';
-import { COMPONENT } from '../../contract/labels.js';
+import { COMPONENT } from '../../contract/names.js';
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import { componentOf, matches, type Workload } from '../shared/kubernetes.js';

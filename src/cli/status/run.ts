@@ -1,10 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ANY_TOPOLOGY, COMPONENT, topologyOf } from '../../contract/labels.js';
+import { ANY_TOPOLOGY, COMPONENT, topologyOf } from '../../contract/names.js';
 import { alignColumns } from '../../contract/table.js';
 import type { statusCommand } from '../commands/operations.js';
 import { inParallel } from '../shared/collections.js';
-import { EXIT, type OptionsOf, UsageError } from '../shared/command.js';
-import { interruptible } from '../shared/interrupt.js';
+import { EXIT, interruptible, type OptionsOf, UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { CLEAR, onTerminal, print, printable, printBytes, printJson, printResult } from '../shared/terminal.js';

@@ -1,8 +1,7 @@
 import type { BackupEvent } from '../../contract/backup.js';
-import { COMPONENT } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
 import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent } from '../../contract/mover.js';
-import { objectNames } from '../../contract/names.js';
+import { COMPONENT, objectNames } from '../../contract/names.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import { type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
 import { MAX_HEALTHY_LAG_SECONDS } from '../../contract/site.js';

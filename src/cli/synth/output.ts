@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isGenerated, writtenIds } from '../shared/charts.js';
-import { onExit } from '../shared/interrupt.js';
+import { onExit } from '../shared/command.js';
 import type { OutputFile } from './forms/form.js';
 
 export interface TopologyFolder {

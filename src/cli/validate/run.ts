@@ -1,5 +1,5 @@
 import { INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
-import { topologyOf } from '../../contract/labels.js';
+import { topologyOf } from '../../contract/names.js';
 import { type Problem, TopologyFileError } from '../../topology-file/problem.js';
 import type { validateCommand } from '../commands/local.js';
 import { warnAboutTypeScript } from '../shared/charts.js';

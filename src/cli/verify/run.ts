@@ -2,9 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job, JobSpec } from 'kubernetes-types/batch/v1.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
-import { COMPONENT, type Labels, RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { objectNames } from '../../contract/names.js';
+import { COMPONENT, type Labels, objectNames, RUN_LABEL } from '../../contract/names.js';
 import {
   type CheckReport,
   checkLine,
@@ -13,8 +12,7 @@ import {
 } from '../../contract/verification.js';
 import { DEFAULT_READY_TIMEOUT_SECONDS } from '../../contract/verification-limits.js';
 import type { verifyCommand } from '../commands/operations.js';
-import { EXIT, type OptionsOf } from '../shared/command.js';
-import { interruptible } from '../shared/interrupt.js';
+import { EXIT, interruptible, type OptionsOf } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { type KubeObject, kubectlName, newestFirst, type Pod } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';

@@ -1,6 +1,6 @@
 import { ApiObject, type ApiObjectMetadataDefinition } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { clientLabels } from '../../contract/labels.js';
+import { clientLabels } from '../../contract/names.js';
 import type { PartProps } from '../kube/objects.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import type { Network } from '../network/network.js';

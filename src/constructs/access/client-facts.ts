@@ -1,6 +1,6 @@
 import { hasSeparateSentinelSecret } from '../kube/pod-set.js';
+import { TLS_FILES } from '../kube/pod-template.js';
 import type { NamedSecret } from '../kube/reference.js';
-import { TLS_FILES } from '../kube/tls-volume.js';
 import type { TlsClients } from '../tls/tls.js';
 
 /** The addresses, Secret names and labels that a client needs to connect to a topology. It contains no passwords. */

@@ -1,5 +1,5 @@
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
-import { TLS_FILES } from '../kube/tls-volume.js';
+import { TLS_FILES } from '../kube/pod-template.js';
 import type { ServerPorts } from '../server/profile.js';
 
 interface BackendProps {

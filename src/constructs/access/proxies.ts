@@ -1,6 +1,5 @@
 import { Construct } from 'constructs';
-import { selector } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { objectNames, selector } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { PROXY_STATUS_PORT } from '../../contract/ports.js';
 import { hosts } from '../agent/environment.js';
@@ -12,12 +11,12 @@ import {
   POD_IP_VARIABLE,
   variables,
 } from '../kube/container.js';
-import { contentHash } from '../kube/hash.js';
 import { KubeDeployment } from '../kube/k8s.js';
 import {
   addConfigMap,
   addDisruptionBudget,
   addWorkload,
+  contentHash,
   intOrString,
   metadata,
   type PartProps,

@@ -1,7 +1,6 @@
 import { Construct } from 'constructs';
 import { externalPorts } from '../../contract/external-ports.js';
-import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { type Component, type Labels, objectNames, POD_NAME_LABEL, selector } from '../../contract/names.js';
 import {
   AGENT_PORT,
   EXTERNAL_FRONT_PORT,

@@ -1,8 +1,7 @@
 import { Size } from 'cdk8s';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
-import type { Labels } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { type Labels, objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';

@@ -3,8 +3,7 @@ import program from 'program:programs/backup/main.ts';
 import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
-import { selector } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { objectNames, selector } from '../../contract/names.js';
 import { BACKUP_PROGRAM, CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, ARCHIVE_PORT, FEED_PORT, REDIS_PORT } from '../../contract/ports.js';
 import {
@@ -15,9 +14,8 @@ import {
   resourcesSpec,
   variables,
 } from '../kube/container.js';
-import { contentHash } from '../kube/hash.js';
 import { KubeCronJob, KubeDeployment, KubeJob } from '../kube/k8s.js';
-import { addServiceAccount, addWorkload, metadata, type PodTemplate } from '../kube/objects.js';
+import { addServiceAccount, addWorkload, contentHash, metadata, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec } from '../kube/pod.js';
 import { IGNORE_DISRUPTIONS, podTemplate, REDIS_USER } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';

@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import type { Component, Labels } from '../../contract/labels.js';
+import type { Component, Labels } from '../../contract/names.js';
 import type { PodSpec } from './pod.js';
 import type { NameOrResource } from './reference.js';
 

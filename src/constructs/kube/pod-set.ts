@@ -1,6 +1,6 @@
 import type { Size } from 'cdk8s';
 import { Construct } from 'constructs';
-import { type Component, type Labels, selector } from '../../contract/labels.js';
+import { type Component, type Labels, selector } from '../../contract/names.js';
 import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
 import { KubeStatefulSet } from './k8s.js';
@@ -8,9 +8,8 @@ import { addDisruptionBudget, addWorkload, metadata, type PartProps, type Volume
 import type { ClaimOptions, PersistenceOptions } from './persistence.js';
 import type { ContainerSpec, Volume } from './pod.js';
 import type { SpreadOptions } from './pod-options.js';
-import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';
+import { podTemplate, REDIS_USER, secretMode, type TlsSecret, tlsVolume } from './pod-template.js';
 import type { NamedSecret } from './reference.js';
-import { type TlsSecret, tlsVolume } from './tls-volume.js';
 
 /** A Secret key that a pod mounts. */
 export interface SecretKey extends NamedSecret {

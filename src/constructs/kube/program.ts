@@ -1,6 +1,5 @@
 import type { Construct } from 'constructs';
-import { contentHash } from './hash.js';
-import { addConfigMap, type metadata, type PartProps } from './objects.js';
+import { addConfigMap, contentHash, type metadata, type PartProps } from './objects.js';
 import type { Volume } from './pod.js';
 
 /**

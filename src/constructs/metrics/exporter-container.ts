@@ -3,7 +3,7 @@ import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.j
 import { type ContainerResources, container, EXPORTER, memberMounts, VOLUMES } from '../kube/container.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import type { PodSetProps } from '../kube/pod-set.js';
-import { TLS_FILES } from '../kube/tls-volume.js';
+import { TLS_FILES } from '../kube/pod-template.js';
 import type { Listener } from '../network/topology-network-policy.js';
 
 /**

@@ -1,7 +1,6 @@
 import type { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { type Component, type Labels, selector, TOPOLOGY } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { type Component, type Labels, objectNames, selector, TOPOLOGY } from '../../contract/names.js';
 import { addPrometheusObject, addService, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
 
 /** The kind of Prometheus Operator object that configures scraping. */

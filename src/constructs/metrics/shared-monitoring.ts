@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import type { Labels } from '../../contract/labels.js';
+import type { Labels } from '../../contract/names.js';
 import { addPrometheusObject } from '../kube/objects.js';
 import { addDashboard, dashboard, GRAFANA_LABEL } from './dashboard/dashboard.js';
 import type { MonitoredTopology } from './monitored-topology.js';

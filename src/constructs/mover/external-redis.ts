@@ -1,7 +1,6 @@
 import type { SecretKeyOptions } from '../auth/auth.js';
-import type { NamedSecret } from '../kube/reference.js';
-import { type NameOrResource, nameOf } from '../kube/reference.js';
-import type { TlsKeys, TlsSecretKeys } from '../kube/tls-volume.js';
+import type { TlsKeys, TlsSecretKeys } from '../kube/pod-template.js';
+import { type NamedSecret, type NameOrResource, nameOf } from '../kube/reference.js';
 
 /** The credentials and TLS settings for an external Redis. */
 export interface ExternalRedisOptions {

@@ -1,7 +1,6 @@
 import { basename } from 'node:path';
 import type { Construct } from 'constructs';
-import { clientLabels, type Labels, selector } from '../../contract/labels.js';
-import { topologyOfService } from '../../contract/names.js';
+import { clientLabels, type Labels, selector, topologyOfService } from '../../contract/names.js';
 import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
 import type { ServiceOptions } from '../access/services.js';
 import {
@@ -16,9 +15,8 @@ import { KubeDeployment } from '../kube/k8s.js';
 import { addWorkload, metadata, type NetworkPeer, type PartProps } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { secretVolume } from '../kube/pod-set.js';
-import { NODE_USER, podTemplate } from '../kube/pod-template.js';
+import { NODE_USER, podTemplate, tlsVolume } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import { tlsVolume } from '../kube/tls-volume.js';
 import type { CertificateReference, ExternalRedis, PasswordReference } from './external-redis.js';
 import {
   EXTERNAL_AUTH_DIR,

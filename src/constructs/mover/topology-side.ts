@@ -11,7 +11,7 @@ import type { InternalUser } from '../../redis/internal-users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { Volume, VolumeMount } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
-import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
+import { type TlsSecret, tlsVolume } from '../kube/pod-template.js';
 
 /**
  * The settings that a pod needs to connect to its own topology. The migration (mover), bridge and backup pods use them.

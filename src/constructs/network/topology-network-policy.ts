@@ -1,5 +1,5 @@
 import { Construct, type IConstruct } from 'constructs';
-import { COMPONENT, type Component, clientLabels, selector } from '../../contract/labels.js';
+import { COMPONENT, type Component, clientLabels, selector } from '../../contract/names.js';
 import { FEED_PORT } from '../../contract/ports.js';
 import { KubeNetworkPolicy, type NetworkPolicySpec } from '../kube/k8s.js';
 import {

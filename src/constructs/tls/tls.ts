@@ -2,8 +2,8 @@ import { ApiObject, type Duration } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { objectNames } from '../../contract/names.js';
 import { metadata, type PartProps } from '../kube/objects.js';
+import type { TlsKeys, TlsSecret, TlsSecretKeys } from '../kube/pod-template.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
-import type { TlsKeys, TlsSecret, TlsSecretKeys } from '../kube/tls-volume.js';
 
 /**
  * Whether clients must present a certificate (`tls-auth-clients`).

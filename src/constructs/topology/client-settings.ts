@@ -1,5 +1,4 @@
-import { clientLabels } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { clientLabels, objectNames } from '../../contract/names.js';
 import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { listedUsers, secretsOf } from '../auth/password.js';

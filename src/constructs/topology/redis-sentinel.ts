@@ -7,8 +7,7 @@ import {
   INVENTORY_ANNOTATION,
   type InventoryEntry,
 } from '../../contract/inventory.js';
-import type { Labels } from '../../contract/labels.js';
-import { MAX_TOPOLOGY_NAME_LENGTH, objectNames } from '../../contract/names.js';
+import { type Labels, MAX_TOPOLOGY_NAME_LENGTH, objectNames } from '../../contract/names.js';
 import {
   type BindableContainer,
   type BindableWorkload,
@@ -29,7 +28,6 @@ import {
 import { TopologyValidationError } from '../schema/violation.js';
 import type { VerificationOptions } from '../verification/verification-options.js';
 import { clientFacts } from './client-settings.js';
-import { typeViolations } from './keys.js';
 import { addMounts, contextOf, type Mounts, type TopologyContext } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
@@ -43,7 +41,7 @@ import {
   addSentinels,
   addServers,
 } from './parts/workloads.js';
-import type { RedisSentinelProps } from './props.js';
+import { type RedisSentinelProps, typeViolations } from './props.js';
 import { Topology, type TopologySettings } from './settings.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';
 

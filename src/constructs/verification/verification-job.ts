@@ -2,8 +2,7 @@ import program from 'program:programs/verify/main.ts';
 import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
-import type { Labels } from '../../contract/labels.js';
-import { objectNames } from '../../contract/names.js';
+import { type Labels, objectNames } from '../../contract/names.js';
 import { PASSWORD_FILE, PROGRAM_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import {
@@ -14,14 +13,12 @@ import {
 import type { ProxyRole } from '../access/haproxy.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
-import { contentHash } from '../kube/hash.js';
 import { KubeJob } from '../kube/k8s.js';
-import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
+import { addWorkload, contentHash, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
-import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate } from '../kube/pod-template.js';
+import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate, TLS_FILES, type TlsSecret } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
-import { TLS_FILES, type TlsSecret } from '../kube/tls-volume.js';
 import { clientTlsVolume, mountsOf } from '../mover/topology-side.js';
 import type { Drill, VerificationOptions } from './verification-options.js';
 

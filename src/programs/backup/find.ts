@@ -23,8 +23,7 @@ import {
   timeText,
   windowsOf,
 } from './archive/segments.js';
-import { dumpOf, readIncarnations } from './catalog.js';
-import type { Store } from './store.js';
+import { dumpOf, readIncarnations, type Store } from './store.js';
 
 /** The part of the archive to replay after a dump. */
 export interface ArchiveRange {

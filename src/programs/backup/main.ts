@@ -9,18 +9,60 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { type BackupEvent, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
-import { feederOptions } from '../replication/feeder-settings.js';
+import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
+import type { RestoreSelector } from '../../contract/backups/selection.js';
+import { BACKUP_USER } from '../../redis/internal-users.js';
+import { feederOptions, tlsIn } from '../replication/feeder-settings.js';
 import { createLogger, withoutRepeats } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
-import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
+import { type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import { fetchArchiveStatus, serveArchive } from './archive/archive.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/load.js';
 import { testLatest, testRestore } from './restore-test.js';
-import { readRetention, readSelector, readSource, readStore } from './settings.js';
-import { activeIncarnation } from './source.js';
-import { replicaDumps, runBackup, serverToDump } from './take.js';
+import { RcloneStore } from './store.js';
+import { activeIncarnation, replicaDumps, runBackup, SentinelSource, serverToDump } from './take.js';
+
+function readStore(read: EnvironmentReader, variable = 'FOLDER'): RcloneStore {
+  return new RcloneStore(read.path('RCLONE_SOCKET'), read.text(variable));
+}
+
+function readSelector(read: EnvironmentReader): RestoreSelector {
+  return JSON.parse(read.optional(SELECTOR_VARIABLE) ?? '{}');
+}
+
+/**
+ * Reads the retention policy from the environment.
+ * @returns undefined if nothing may be deleted
+ */
+function readRetention(read: EnvironmentReader): RetentionPolicy | undefined {
+  if (!read.has('KEEP')) return undefined;
+  const optional = (name: string) => (read.has(name) ? read.number(name, 0) : undefined);
+  return {
+    last: read.number('KEEP', 1),
+    daily: optional('KEEP_DAILY'),
+    weekly: optional('KEEP_WEEKLY'),
+    monthly: optional('KEEP_MONTHLY'),
+  };
+}
+
+function readSource(read: EnvironmentReader): SentinelSource {
+  const passwordFile = read.passwordFile('BACKUP_PASSWORD_FILE');
+  const tlsDir = read.optional('TLS_DIR');
+  const hasClientCertificate = read.optional('TLS_CLIENT') === 'yes';
+
+  return new SentinelSource({
+    masterName: read.text('MASTER_NAME'),
+    sentinels: read.addresses('SENTINELS'),
+    agentPort: read.port('AGENT_PORT'),
+    standbyServers: read.has('STANDBY_SERVERS') ? read.addresses('STANDBY_SERVERS') : undefined,
+    login: () => ({
+      ...(passwordFile !== undefined && { user: BACKUP_USER, password: readPasswordFile(passwordFile) }),
+      tls: tlsIn(tlsDir, hasClientCertificate),
+    }),
+  });
+}
 
 /** Kubernetes copies this file into the pod's status, where `cdkrs status` reads it. */
 const TERMINATION_LOG = '/dev/termination-log';

@@ -1,9 +1,8 @@
 import type { BackupEvent } from '../../contract/backup.js';
 import type { RestoreTestResult } from '../../contract/backups/catalog.js';
-import { type FolderOwner, readIncarnation, testOf } from './catalog.js';
 import { findInIncarnation, type Restorable } from './find.js';
 import { BadBackup } from './restore/bad-backup.js';
-import { type Store, writeJson } from './store.js';
+import { type FolderOwner, readIncarnation, type Store, testOf, writeJson } from './store.js';
 
 /** Restores a backup into a disposable server. @throws BadBackup if the backup is at fault */
 export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number }>;

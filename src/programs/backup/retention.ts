@@ -7,8 +7,7 @@ import {
 } from '../../contract/backups/catalog.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import { archiveIn, daysIn, SEGMENT_PATTERN } from './archive/segments.js';
-import { backupNameOf, dumpOf, manifestOf, nameAt, readIncarnation, testOf } from './catalog.js';
-import type { Store } from './store.js';
+import { backupNameOf, dumpOf, manifestOf, nameAt, readIncarnation, type Store, testOf } from './store.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 

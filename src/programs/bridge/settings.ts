@@ -1,5 +1,5 @@
 import { BRIDGE_PORT } from '../../contract/ports.js';
-import type { Address } from '../../redis/address.js';
+import type { Address } from '../../redis/endpoint.js';
 import { feederOptions, loginOf } from '../replication/feeder-settings.js';
 import { type Environment, readEnvironment } from '../runtime/settings.js';
 import type { BridgeOptions } from './bridge.js';

@@ -1,13 +1,11 @@
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { isRelaySource } from '../../contract/relay.js';
-import type { Address } from '../../redis/address.js';
 import { RedisClient } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
-import type { Endpoint } from '../../redis/endpoint.js';
-import { findMaster } from '../../redis/find-master.js';
+import type { Address, Endpoint } from '../../redis/endpoint.js';
 import { type ListedReplica, replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
-import { sentinelPeers } from '../../redis/sentinel.js';
+import { findMaster, sentinelPeers } from '../../redis/sentinel.js';
 
 type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 

@@ -7,7 +7,7 @@ import type { ReplicationPosition } from '../../redis/info.js';
 import { limitConnections } from '../runtime/connection-limit.js';
 import { CommandFramer, type Frame } from './framer.js';
 import { END_MARK_BYTES } from './rdb/format.js';
-import type { Chunks } from './rdb/header.js';
+import type { Chunks } from './rdb/reader.js';
 
 export interface FeedServerOptions {
   /** The TCP port, or 0 for any free port. */

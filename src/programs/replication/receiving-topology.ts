@@ -14,9 +14,8 @@ import {
   SIGNATURE_HEADER,
 } from '../../contract/receiving.js';
 import { newDumpName } from '../../contract/replacement.js';
-import type { Address } from '../../redis/address.js';
 import { query, queryInfo } from '../../redis/client.js';
-import type { Endpoint } from '../../redis/endpoint.js';
+import type { Address, Endpoint } from '../../redis/endpoint.js';
 import { type Info, keyCounts, type ReplicationPosition, totalKeys } from '../../redis/info.js';
 import { sendRequest } from '../runtime/http.js';
 import { leadingStatus } from '../runtime/leading-status.js';

@@ -1,6 +1,6 @@
 import { request } from 'node:http';
 import { DRAIN_PATH } from '../../contract/relay.js';
-import type { Address } from '../../redis/address.js';
+import type { Address } from '../../redis/endpoint.js';
 
 /**
  * How long to wait for the gateway to deliver its held replies. Delivery normally takes a few milliseconds, but far

@@ -1,6 +1,6 @@
 import { request } from 'node:http';
 import { headAmong, INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
-import type { Address } from '../../redis/address.js';
+import type { Address } from '../../redis/endpoint.js';
 import { sendRequest, textOf } from './http.js';
 
 /**

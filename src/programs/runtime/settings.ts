@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { MAX_MEMBERS } from '../../contract/policy.js';
-import { type Address, parseAddress } from '../../redis/address.js';
+import { type Address, parseAddress } from '../../redis/endpoint.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { POLL_INTERVAL_MS } from '../../contract/verification-limits.js';
-import { formatAddress } from '../../redis/address.js';
+import { formatAddress } from '../../redis/endpoint.js';
 import type { CheckContext } from './check.js';
 import { connected } from './connection.js';
 import { checkEach, listed, messageOf, Unhealthy } from './finding.js';

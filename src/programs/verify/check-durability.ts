@@ -3,8 +3,8 @@
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { isRelaySource } from '../../contract/relay.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { formatAddress, parseAddress } from '../../redis/address.js';
 import { clientsIn } from '../../redis/client-list.js';
+import { formatAddress, parseAddress } from '../../redis/endpoint.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { queryFullView } from '../../redis/sentinel.js';

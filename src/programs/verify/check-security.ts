@@ -3,8 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { checkServerIdentity, type PeerCertificate, type TLSSocket } from 'node:tls';
 import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { type Address, formatAddress } from '../../redis/address.js';
-import { dial } from '../../redis/endpoint.js';
+import { type Address, dial, formatAddress } from '../../redis/endpoint.js';
 import type { CheckContext } from './check.js';
 import { connected, NoReply, noReplyMessage } from './connection.js';
 import { checkEach, Unhealthy } from './finding.js';

@@ -1,5 +1,5 @@
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { formatAddress } from '../../redis/address.js';
+import { formatAddress } from '../../redis/endpoint.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
 import { checkEachConnection } from './connection.js';

@@ -1,8 +1,7 @@
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import type { Address } from '../../redis/address.js';
 import { RedisClient } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
-import type { Endpoint } from '../../redis/endpoint.js';
+import type { Address, Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
 import { checkEach, type Remedy } from './finding.js';
 

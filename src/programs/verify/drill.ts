@@ -18,7 +18,7 @@ import {
 } from '../../contract/switchover.js';
 import type { CheckReport, DrillMeasurements } from '../../contract/verification.js';
 import { DRILL_POLL_MS, DRILL_STEPS_MS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
+import { type Address, formatAddress, parseAddress } from '../../redis/endpoint.js';
 import { within } from '../../redis/timer.js';
 import { fetchText, sendRequest } from '../runtime/http.js';
 import { TestKeys } from './check.js';

@@ -4,8 +4,7 @@ import {
   DRILL_LIMIT_SECONDS,
   DRILL_WRITERS,
 } from '../../contract/verification-limits.js';
-import { type Address, formatAddress } from '../../redis/address.js';
-import type { TlsConnectOptions } from '../../redis/endpoint.js';
+import { type Address, formatAddress, type TlsConnectOptions } from '../../redis/endpoint.js';
 import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_RATE, DRILL_STEPS_MS, DRILL_WRITES } from '../../contract/verification-limits.js';
 import { Connection } from '../../redis/connection.js';
-import { type Discovery, findMaster } from '../../redis/find-master.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
+import { type Discovery, findMaster } from '../../redis/sentinel.js';
 import { retry } from '../runtime/retry.js';
 import { isIoredisReplyError, ReconnectingApplicationConnection } from './application.js';
 import type { TestKeys } from './check.js';

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
+import { type Address, formatAddress, parseAddress } from '../../redis/endpoint.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { type FullSentinelView, queryFullView, reportedAddress, type SentinelPeer } from '../../redis/sentinel.js';
 import { type CheckConnection, type CheckLogin, connected, failure, replyIn } from './connection.js';

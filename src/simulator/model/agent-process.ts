@@ -3,11 +3,11 @@ import { type AgentEvent, formatEvent } from '../../programs/agent/common/events
 import type { MemberAddress, OrderResult, PodConfig } from '../../programs/agent/decide/observed-state.js';
 import type { Driver } from '../../programs/agent/drive/driver.js';
 import type {
+  ConnectionPurpose,
   PeerConnection as DriversLine,
   PeerConnectionEvents,
   RequestEnd,
-} from '../../programs/agent/drive/peer-connection.js';
-import type { ConnectionPurpose } from '../../programs/agent/drive/transport.js';
+} from '../../programs/agent/drive/transport.js';
 import type { Checks, Cluster } from './checks.js';
 import { once } from './events.js';
 import type { SimulatedPod } from './pod.js';

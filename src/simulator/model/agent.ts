@@ -8,7 +8,7 @@ import type {
 } from '../../programs/agent/decide/observed-state.js';
 import type { decidePassword } from '../../programs/agent/decide/password.js';
 import type { decideRenewal } from '../../programs/agent/decide/renewal.js';
-import { HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
+import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
 import type { SavedMemory } from '../../programs/agent/decide/saved-memory.js';
 import type { decideStaleVotes } from '../../programs/agent/decide/stale-votes.js';
 import {
@@ -20,17 +20,21 @@ import {
   type MutableObservedState,
 } from '../../programs/agent/drive/driver.js';
 import { PasswordDriver } from '../../programs/agent/drive/password.js';
-import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
 import { nextDue } from '../../programs/agent/drive/periodic.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
-import type { ConfirmationResult, Transport } from '../../programs/agent/drive/transport.js';
+import type {
+  ConfirmationResult,
+  MutableSentinelState,
+  MutableServerState,
+  Transport,
+} from '../../programs/agent/drive/transport.js';
 import type { EpochRecord } from '../../programs/agent/protocol/state.js';
 import { AgentProcess, type AgentWorld, type SimulatedQuery } from './agent-process.js';
-import type { ScheduledEvent } from './events.js';
+import { once, type ScheduledEvent } from './events.js';
 import { execute } from './execute.js';
 import { SimulatedIncarnation } from './incarnation.js';
-import { SimulatedPeerNetwork } from './peer-network.js';
+import { REPORTS } from './network.js';
 import type { ContainerState, SimulatedPod } from './pod.js';
 import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
 import type { Sentinel } from './sentinel.js';
@@ -247,4 +251,110 @@ export interface Differences {
   readonly relayConfirmations?: number;
   readonly engine?: Partial<SimulatedEngineSettings>;
   readonly plan?: (plan: PodConfig) => PodConfig;
+}
+
+// These times match src/programs/agent/observe/peer-network.ts.
+const RECONNECT_MS = 200;
+const CONNECT_TIMEOUT_MS = 1000;
+const SILENCE_TIMEOUT_MS = 4000;
+
+interface PeerAgent extends AgentProcess {
+  readonly world: AgentWorld<PeerAgent>;
+  readonly peerNetwork: SimulatedPeerNetwork;
+}
+
+interface PeerSession {
+  readonly peer: PeerAgent;
+  /** The time at which the connection was opened. It identifies the connection at both ends. */
+  readonly since: number;
+  silentMs: number;
+}
+
+/** One agent's connections to the other agents. */
+class SimulatedPeerNetwork {
+  private readonly sessions = new Map<number, PeerSession>();
+  private report?: AgentReport;
+
+  constructor(private readonly agent: PeerAgent) {
+    for (const pod of agent.world.pods) if (this.dials(pod)) this.dial(pod);
+    this.scheduleHeartbeat();
+  }
+
+  publish(report: AgentReport): void {
+    this.report = report;
+    for (const session of this.sessions.values()) this.send(session);
+  }
+
+  /** Closes all connections, as the kernel does when the agent exits. */
+  closeAll(): void {
+    for (const session of this.sessions.values()) this.close(session);
+  }
+
+  private dials({ server, host }: SimulatedPod): boolean {
+    return server !== undefined && host < this.agent.host;
+  }
+
+  private scheduleHeartbeat(): void {
+    const { holdsReplies, detectNodeLoss } = this.agent.plan;
+    const intervalMs = this.report?.isLeading && holdsReplies && detectNodeLoss ? MASTER_HEARTBEAT_MS : HEARTBEAT_MS;
+    this.agent.timeout(intervalMs, () => {
+      for (const session of this.sessions.values()) {
+        session.silentMs += intervalMs;
+        if (session.silentMs > SILENCE_TIMEOUT_MS) this.close(session);
+        else this.send(session);
+      }
+      this.scheduleHeartbeat();
+    });
+  }
+
+  private dial(pod: SimulatedPod<PeerAgent>): void {
+    const { agent } = this;
+    const finish = once((peer?: PeerAgent) => {
+      if (!peer) return agent.timeout(RECONNECT_MS, () => this.dial(pod));
+      const since = agent.world.events.now;
+      peer.take(() => peer.peerNetwork.open(agent, since));
+      this.open(peer, since);
+    });
+    agent.timeout(CONNECT_TIMEOUT_MS, finish);
+    agent.world.network.connect(agent.host, pod.host, () => agent.take(() => finish(pod.agent)));
+  }
+
+  private open(peer: PeerAgent, since: number): void {
+    const session = { peer, since, silentMs: 0 };
+    this.sessions.set(peer.host, session);
+    this.send(session);
+  }
+
+  private send(session: PeerSession): void {
+    const { report } = this;
+    const { used, accepted } = this.agent.pod.active.passwords;
+    this.deliver(session, (network, remote) => {
+      const valid = network.agent.pod.active.passwords;
+      const isSigned = [used, accepted].some(
+        (one) => one !== undefined && (one === valid.used || one === valid.accepted),
+      );
+      if (!isSigned) return network.close(remote);
+      remote.silentMs = 0;
+      if (report) network.agent.driver.reportReceived(report);
+    });
+  }
+
+  private close(session: PeerSession): void {
+    const { host } = session.peer;
+    const pod = this.agent.world.pods[host] as SimulatedPod<PeerAgent>;
+    this.sessions.delete(host);
+    this.deliver(session, (network, remote) => network.close(remote));
+    if (pod.server) this.agent.driver.agentDisconnected(host);
+    if (this.dials(pod)) this.agent.timeout(RECONNECT_MS, () => this.dial(pod));
+  }
+
+  private deliver(session: PeerSession, run: (network: SimulatedPeerNetwork, remote: PeerSession) => void): void {
+    const { peer, since } = session;
+    const { world, host } = this.agent;
+    const arrive = () => {
+      const remote = peer.peerNetwork.sessions.get(host);
+      if (remote?.since === since) run(peer.peerNetwork, remote);
+    };
+    world.network.send(host, peer.host, () => peer.take(arrive), since, REPORTS);
+  }
 }

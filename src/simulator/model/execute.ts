@@ -1,7 +1,7 @@
 import type { MemberAddress, OrderResult } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
 import type { HostOrder } from '../../programs/agent/drive/driver.js';
-import type { MutableSentinelState } from '../../programs/agent/drive/peer-state.js';
+import type { MutableSentinelState } from '../../programs/agent/drive/transport.js';
 import { type AgentProcess, COMMAND_TIMEOUT_MS, FILE_SIGNAL_DELAY_MS, type Respond } from './agent-process.js';
 import { dataOn } from './inspect.js';
 import type { Sentinel } from './sentinel.js';

@@ -1,7 +1,10 @@
 import type { MasterView, MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import { isEquivalentInfo, isEquivalentView } from '../../programs/agent/decide/steady-state.js';
-import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
-import type { ConfirmationResult } from '../../programs/agent/drive/transport.js';
+import type {
+  ConfirmationResult,
+  MutableSentinelState,
+  MutableServerState,
+} from '../../programs/agent/drive/transport.js';
 import type { SimulatedQuery } from './agent-process.js';
 import type { Sentinel } from './sentinel.js';
 import { publish, type SimulatedServer } from './server.js';

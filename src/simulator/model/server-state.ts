@@ -1,10 +1,10 @@
 import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { SimulationEnvironment } from './environment.js';
 import type { ScheduledEvent } from './events.js';
-import type { Branch, Dataset } from './history.js';
-import { REPLICATION } from './network.js';
+import { type Branch, type Dataset, depthOf } from './history.js';
+import { type Channel, REPLICATION } from './network.js';
 import { Process } from './process.js';
-import type { Disk, SimulatedVolume } from './volume.js';
+import type { Disk, SimulatedVolume, Snapshot } from './volume.js';
 
 /** The role and data of a simulated server, on which its persistence, pauses and replication operate. */
 export abstract class ServerState extends Process {
@@ -116,5 +116,227 @@ export class Pause {
   end(): void {
     this.timer?.cancel();
     this.held = [];
+  }
+}
+
+/**
+ * How long Redis postpones writing to the append-only file while a background fsync is running, in milliseconds. If the
+ * fsync takes longer, the server blocks.
+ */
+const WAITS_FOR_FSYNC_MS = 2000;
+
+/**
+ * A running server's handling of its append-only file: writes, fsyncs, rewrites and write errors.
+ *
+ * Simplified: the file is rewritten only after a full sync, when it is enabled, or on an operator's command.
+ */
+export class ServerFile {
+  /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
+  rewriting = false;
+  /**
+   * Whether new writes are appended to the file. Appending stops when the server starts to load a full sync, and
+   * resumes once the file has been rewritten.
+   */
+  private follows = false;
+  private unsynced = false;
+  private syncEndsAt = 0;
+  /** Whether the last append failed because the disk is full (`aof_last_write_status`). */
+  failing = false;
+  /** Whether the server runs with `appendonly no`, and so has neither loaded nor changed the file. */
+  isSkipped = false;
+  /** Set if the server saves a snapshot on SIGTERM. It is called with the finished snapshot. */
+  onSnapshot?: (snapshot: Snapshot) => void;
+
+  constructor(private readonly server: ServerState) {}
+
+  private get fsync() {
+    return this.server.world.engine.fsync;
+  }
+
+  /** Whether all of the server's data is on disk by the time that a message leaves the server. */
+  get syncsBeforeSending(): boolean {
+    return this.fsync === 'always' && this.follows && !this.failing;
+  }
+
+  /** Returns the dataset that the server would load from the volume, if any. */
+  datasetIn(volume: SimulatedVolume): Dataset | undefined {
+    return this.fsync === 'none' ? undefined : volume.aof?.written;
+  }
+
+  start(isSkipped = false): void {
+    this.isSkipped = isSkipped;
+    this.onSnapshot = undefined;
+    this.follows = this.fsync !== 'none' && !isSkipped;
+    this.rewriting = false;
+    this.unsynced = false;
+    this.syncEndsAt = 0;
+    this.failing = false;
+    const { volume, dataset } = this.server;
+    if (this.follows && volume.aof === undefined) volume.aof = { written: dataset, synced: dataset, base: 0 };
+  }
+
+  /** Runs every second. Clears a write error if the disk has space again, and starts the `everysec` fsync if due. */
+  cron(): void {
+    if (!this.server.disk.full) this.failing = false;
+    if (this.fsync === 'everysec' && this.unsynced && this.follows && this.syncEndsAt <= this.server.now) this.sync();
+  }
+
+  private sync(): void {
+    this.unsynced = false;
+    const { server } = this;
+    const { branch, count, volume, life } = server;
+    const took = server.disk.fsync();
+    this.syncEndsAt = server.now + took;
+    server.later(took, life, () => this.isSynced(volume, branch, count));
+  }
+
+  /**
+   * Returns the duration of a blocking fsync under `appendfsync always`, in milliseconds, or undefined if the file is
+   * not being written.
+   */
+  force(): number | undefined {
+    return this.follows ? this.server.disk.fsync() : undefined;
+  }
+
+  isSynced(volume: SimulatedVolume, branch: Branch, count: number): void {
+    if (volume.aof !== undefined && this.follows && !this.failing) volume.aof.synced = { branch, count };
+  }
+
+  /** Records a write. Returns how long a slow background fsync blocks the server, in milliseconds. */
+  changed(): number {
+    this.unsynced = true;
+    if (this.server.disk.full && this.follows) this.fails();
+    const left = this.syncEndsAt - this.server.now;
+    return this.fsync === 'everysec' && this.server.disk.slowness > WAITS_FOR_FSYNC_MS ? left : 0;
+  }
+
+  /**
+   * Handles a failed write to the file. With `appendfsync always`, the server exits. With `everysec`, a master refuses
+   * writes until it can append again.
+   */
+  private fails(): void {
+    const { server } = this;
+    if (this.failing) return;
+    this.failing = true;
+    if (server.volume.aof !== undefined) server.volume.aof.written = server.dataset;
+    if (this.fsync === 'always') server.later(0, server.life, () => server.end());
+  }
+
+  /** Stops appending to the file, because a full sync replaces the data. */
+  leave(): void {
+    this.follows = false;
+  }
+
+  /**
+   * Starts a rewrite if a full sync has stopped appending, because appending resumes only after a rewrite. Called when
+   * the server becomes master.
+   */
+  ensure(): void {
+    if (!this.follows && !this.rewriting) this.rewrite();
+  }
+
+  /** Handles `CONFIG SET appendonly yes`. */
+  enable(): void {
+    if (!this.isSkipped) return;
+    this.isSkipped = false;
+    this.rewrite();
+  }
+
+  /** Flushes the file and saves a snapshot, which blocks the server, and then exits. A full disk prevents the exit. */
+  saveAndExit(done: (snapshot: Snapshot) => void): void {
+    const { server } = this;
+    const snapshot = { ...server.dataset, offset: server.offset };
+    const ms = server.world.rewriteMs();
+    this.isSynced(server.volume, snapshot.branch, snapshot.count);
+    this.end();
+    server.occupy(ms + 1);
+    server.later(ms, server.life, () => {
+      if (server.disk.full) return;
+      done(snapshot);
+      server.end();
+    });
+  }
+
+  rewrite(): void {
+    if (this.fsync === 'none' || this.isSkipped) return;
+    const { server } = this;
+    this.rewriting = true;
+    const base = depthOf(server.dataset);
+    server.later(server.world.rewriteMs(), server.life, () => {
+      this.rewriting = false;
+      if (server.loading) return;
+      this.follows = true;
+      this.unsynced = true;
+      server.volume.aof = { written: server.dataset, synced: server.dataset, base };
+    });
+  }
+
+  /** Handles `BGREWRITEAOF`, which drops the marks from the file. Simplified: it takes no time. */
+  compact(): void {
+    const { volume, dataset, loading } = this.server;
+    if (!this.follows || this.failing || loading || !volume.aof) return;
+    Object.assign(volume.aof, { written: dataset, synced: dataset, base: depthOf(dataset) });
+  }
+
+  /** Records the file's contents when the process exits. Data that was not yet synced survives in the page cache. */
+  end(): void {
+    const { volume, dataset } = this.server;
+    if (this.follows && volume.aof !== undefined && !this.failing) volume.aof.written = dataset;
+  }
+}
+
+interface QueuedMessage {
+  readonly to: number;
+  readonly run: () => void;
+  readonly since: number;
+  readonly channel: Channel;
+}
+
+/**
+ * A queue that delays a server's outgoing messages until the writes of the current event loop iteration are on disk, as
+ * `appendfsync always` does.
+ */
+export class Outbox {
+  /** Whether this event loop iteration has written data. */
+  wrote = false;
+  /** The messages of this event loop iteration. Undefined between iterations. */
+  private queued?: QueuedMessage[] = undefined;
+
+  constructor(private readonly server: ServerState & { readonly file: ServerFile }) {}
+
+  /** Queues a message. Returns false if the outbox is not open; the caller must then send the message itself. */
+  add(to: number, run: () => void, since = -1, channel: Channel): boolean {
+    this.queued?.push({ to, run, since, channel });
+    return this.queued !== undefined;
+  }
+
+  /** Starts an event loop iteration. */
+  open(): void {
+    this.queued = [];
+    this.wrote = false;
+  }
+
+  /** Ends the iteration and sends the queued messages. If data was written, the server first blocks for an fsync. */
+  close(): void {
+    const { server, queued = [] } = this;
+    this.queued = undefined;
+    const took = this.wrote ? server.file.force() : undefined;
+    if (took === undefined) {
+      this.flush(queued);
+      return;
+    }
+    const { branch, count, volume, life } = server;
+    server.world.events.after(took, () => {
+      if (!server.alive || server.life !== life) return;
+      server.file.isSynced(volume, branch, count);
+      if (server.stopped) server.receive(() => this.flush(queued));
+      else this.flush(queued);
+    });
+    server.occupy(took);
+  }
+
+  private flush(messages: readonly QueuedMessage[]): void {
+    const { network, host } = this.server;
+    for (const { to, run, since, channel } of messages) network.send(host, to, run, since, channel);
   }
 }

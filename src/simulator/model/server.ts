@@ -7,8 +7,7 @@ import { firstCron, MasterLink } from './link.js';
 import { type Channel, COMMANDS, REPLICATION } from './network.js';
 import type { HandshakeResult, Process } from './process.js';
 import type { Random } from './random.js';
-import { Outbox, ServerFile } from './server-file.js';
-import { Pause, ServerState } from './server-state.js';
+import { Outbox, Pause, ServerFile, ServerState } from './server-state.js';
 import { Disk, type SimulatedVolume, type Snapshot } from './volume.js';
 
 /** The part of the simulation that a server reports to. */

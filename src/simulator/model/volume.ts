@@ -1,4 +1,5 @@
 import type { IncarnationRecord } from '../../contract/receiving.js';
+import type { SentinelEpochs } from '../../programs/agent/decide/observed-state.js';
 import type { VolumeFact } from '../../programs/agent/decide/orders.js';
 import type { EpochRecord } from '../../programs/agent/protocol/state.js';
 import { type Dataset, depthOf } from './history.js';
@@ -24,11 +25,8 @@ export interface Snapshot extends Dataset {
 }
 
 /** The state that a Sentinel saves in its configuration file. */
-export interface SentinelFile {
+export interface SentinelFile extends SentinelEpochs {
   readonly master: number;
-  readonly configEpoch: number;
-  readonly leaderEpoch: number;
-  readonly currentEpoch: number;
 }
 
 export class SimulatedVolume {

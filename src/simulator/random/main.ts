@@ -5,8 +5,7 @@ import { drawSetting, PROFILE_NAMES, SEVERITIES, type SettingOptions } from '../
 import { runInThreads, serveTasks } from '../pool.js';
 import { batchesOf, parseSeeds, type SeedRange } from '../seeds.js';
 import { drawFaults, type Fault, type FaultKind, KINDS } from './faults.js';
-import { runSeed, type SeedOutcome, shrink } from './run.js';
-import { explanation, line } from './timeline.js';
+import { explanation, line, runSeed, type SeedOutcome, shrink } from './run.js';
 
 export interface Arguments extends SettingOptions {
   readonly seeds: SeedRange;

@@ -1,11 +1,12 @@
+import { alignRow, type TableOptions } from '../../contract/table.js';
 import type { Differences } from '../model/agent.js';
 import type { Invariant, InvariantViolation, Note } from '../model/environment.js';
 import { Branch, type Dataset } from '../model/history.js';
 import type { SimulatedPod } from '../model/pod.js';
-import { drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
+import { describeSetting, drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
 import { World } from '../model/world.js';
 import { FAULT_EFFECTS } from './effects.js';
-import { drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
+import { describeFault, drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
 import { findHealthProblem, findOutdatedCredentials, findStaleVotes } from './health.js';
 import { FaultSchedule } from './schedule.js';
 
@@ -253,4 +254,24 @@ function withoutSome(faults: readonly Fault[], size: number, violates: (faults: 
     if (violates(rest)) return rest;
   }
   return undefined;
+}
+
+const COLUMNS: TableOptions = { widths: [8, 15], isRightAligned: (column) => column === 0 };
+
+/** Formats one timeline entry: time in seconds, source and message. */
+export function line(at: number, [who, what]: Note): string {
+  return alignRow([(at / 1000).toFixed(3), who, what], COLUMNS);
+}
+
+/** Returns the report for one run: its setting, faults, timeline and violations. */
+export function explanation(outcome: SeedOutcome, faults: readonly Fault[], lines: readonly string[]): string[] {
+  const { setting, violations } = outcome;
+  return [
+    `seed ${setting.seed}: ${describeSetting(setting)}`,
+    ...faults.map((fault) => `  ${describeFault(fault)}`),
+    ...lines,
+    ...(violations.length === 0
+      ? ['no violation']
+      : violations.map(({ invariant, what }) => `VIOLATED: ${invariant}: ${what}`)),
+  ];
 }

@@ -1,6 +1,6 @@
 import type { EventName } from '../../contract/agent-events.js';
 import type { ModelEvent, Note } from '../model/environment.js';
-import type { FaultResult } from './measure.js';
+import type { FaultResult } from './scenario-run.js';
 import type { Shape } from './shape.js';
 
 export interface TimedNote {

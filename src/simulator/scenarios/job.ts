@@ -2,8 +2,7 @@ import { availableParallelism } from 'node:os';
 import { runInThreads } from '../pool.js';
 import { batchesOf, type SeedRange } from '../seeds.js';
 import { explainRun, type TimedNote } from './explain.js';
-import { type FaultResult, type Measurement, measure } from './measure.js';
-import type { Load } from './scenario-run.js';
+import { type FaultResult, type Load, type Measurement, measure } from './scenario-run.js';
 import type { Shape } from './shape.js';
 
 /** Up to this many simulations run in the main thread, because starting worker threads would take longer. */

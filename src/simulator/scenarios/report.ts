@@ -1,13 +1,12 @@
 import { alignColumns, type TableRow } from '../../contract/table.js';
 import { describeSetting } from '../model/setting.js';
-import { line } from '../random/timeline.js';
+import { line } from '../random/run.js';
 import { actionOf } from './actions.js';
 import { findFault, type NamedFault } from './catalogue.js';
 import { explainRun } from './explain.js';
 import { type ResultRow, rerun, type SimulationJob } from './job.js';
-import { type FaultResult, injectionTime, type Measurement } from './measure.js';
 import { agrees, measuredOf } from './measured.js';
-import { FULL_RATE_LEAD_MS, settingOf } from './scenario-run.js';
+import { type FaultResult, FULL_RATE_LEAD_MS, injectionTime, type Measurement, settingOf } from './scenario-run.js';
 import { describeShape } from './shape.js';
 import { DEFAULT_URL_STATE, formatUrlState, type UrlState } from './url-state.js';
 

@@ -1,5 +1,5 @@
 import { parseTopology } from '../../topology-file/load.js';
-import { line } from '../random/timeline.js';
+import { line } from '../random/run.js';
 import { findFault } from './catalogue.js';
 import type { TimedNote } from './explain.js';
 import { type Measured, measuredOf } from './measured.js';

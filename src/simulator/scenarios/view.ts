@@ -2,9 +2,8 @@ import { longestGap } from '../../redis/outages.js';
 import type { ContainerState, SimulatedPod } from '../model/pod.js';
 import type { Sentinel } from '../model/sentinel.js';
 import type { SimulatedServer } from '../model/server.js';
-import { type Losses, lossesOf } from './measure.js';
 import { podsOnNode } from './placement.js';
-import type { ScenarioRun } from './scenario-run.js';
+import { type Losses, lossesOf, type ScenarioRun } from './scenario-run.js';
 
 /** The display status of a component: healthy, in transition or failed. */
 export type Health = 'well' | 'busy' | 'broken';

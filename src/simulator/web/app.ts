@@ -1,3 +1,4 @@
+import { chartSvg, seriesOf } from '../scenarios/chart.js';
 import { InteractiveSession } from '../scenarios/session.js';
 import { findStory, narrationAt, STORIES, type Story } from '../scenarios/stories.js';
 import {
@@ -8,13 +9,11 @@ import {
   parseUrlState,
   type UrlState,
 } from '../scenarios/url-state.js';
-import { viewOf } from '../scenarios/view.js';
+import { ledgerOf, viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
 import { collapsed, h, row, section, setText } from './dom.js';
-import { EventLog } from './event-log.js';
 import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
-import { Writes } from './writes.js';
 
 /** The playback speeds, in simulated seconds per real second. The slow speeds make a fast failover visible. */
 const SPEEDS = [0.01, 0.1, 0.5, 1, 4] as const;
@@ -257,4 +256,96 @@ export class App {
     if (this.reasons.childElementCount !== texts.length) this.reasons.replaceChildren(...texts.map(() => h('li')));
     for (const [index, text] of texts.entries()) setText(this.reasons.children[index] as Element, text);
   }
+}
+
+const MAX_ENTRIES = 200;
+
+class EventLog {
+  private readonly list = h('ol', {
+    class: 'events',
+    tabindex: 0,
+    'aria-label': 'Events, newest first',
+  });
+  readonly root = collapsed('Events', this.list);
+  private shown = 0;
+
+  clear(): void {
+    this.shown = 0;
+    this.list.replaceChildren();
+  }
+
+  show({ notes }: InteractiveSession): void {
+    if (notes.length === this.shown) return;
+    const fresh = notes.slice(this.shown);
+    this.shown = notes.length;
+    const items = fresh.slice(-MAX_ENTRIES).map(({ at, note: [who, what] }) => {
+      const isFault = who === 'FAULT' || who === 'VIOLATION';
+      return h('li', { class: isFault ? 'fault' : '' }, `${(at / 1000).toFixed(3)} ${who}: ${what}`);
+    });
+    this.list.prepend(...items.reverse());
+    while (this.list.childElementCount > MAX_ENTRIES) this.list.lastElementChild?.remove();
+  }
+}
+
+const CHART_MS = 20_000;
+const CHART_SLOT_MS = 100;
+const CHART_WIDTH = 640;
+/** The maximum number of faults marked in the chart. */
+const MAX_MARKERS = 6;
+const FACTS = ['acknowledged', 'confirmed', 'lost', 'lost, though confirmed', 'refused', 'longest gap'] as const;
+
+/** The write statistics and the chart of acknowledged writes, with the comparable cluster measurement. */
+class Writes {
+  readonly ledger: HTMLElement;
+  private readonly picture = h('div', {
+    class: 'chart',
+    tabindex: 0,
+    role: 'group',
+    'aria-label': 'Acknowledged writes',
+  });
+  readonly chart = section('writes', 'Acknowledged writes', this.picture);
+  private readonly measured = h('p', { class: 'quiet' });
+  private readonly values = new Map<string, HTMLElement>();
+
+  constructor() {
+    const list = h('dl', { class: 'ledger' });
+    for (const fact of FACTS) {
+      const value = h('dd');
+      this.values.set(fact, value);
+      list.append(h('div', {}, h('dt', {}, fact), value));
+    }
+    this.ledger = section('ledger', 'Write results', list, this.measured);
+  }
+
+  show(session: InteractiveSession): void {
+    const first = session.urlState.acts[0]?.at ?? HEALTHY_AT_MS;
+    const { acknowledged, confirmed, refused, losses, gap } = ledgerOf(session.scenario, first);
+    const texts: Record<(typeof FACTS)[number], string> = {
+      acknowledged: String(acknowledged),
+      confirmed: String(confirmed),
+      lost: losses ? String(losses.acknowledged) : 'no master',
+      'lost, though confirmed': losses ? String(losses.confirmed) : 'no master',
+      refused: String(refused),
+      'longest gap': `${(gap / 1000).toFixed(2)} s`,
+    };
+    for (const fact of FACTS) setText(this.values.get(fact) as HTMLElement, texts[fact]);
+    setText(this.measured, measurementNote(session));
+    this.draw(session);
+  }
+
+  private draw({ notes, now, scenario }: InteractiveSession): void {
+    const marks = notes.flatMap(({ at, note: [who, what] }) => (who === 'FAULT' ? [{ at, text: what }] : []));
+    const from = Math.max(0, now - CHART_MS);
+    const series = seriesOf(scenario.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MAX_MARKERS));
+    const title = `Acknowledged writes per server, starting at ${(from / 1000).toFixed(1)} s`;
+    this.picture.innerHTML = chartSvg(series, CHART_WIDTH, title);
+  }
+}
+
+/** Returns a sentence that reports what was measured on a real cluster for the same fault and topology. */
+function measurementNote({ measured }: InteractiveSession): string {
+  if (!measured) return 'There is no comparable measurement from a real cluster.';
+  const { fault, measured: one } = measured;
+  const gap = (one.gap / 1000).toFixed(2);
+  return `Measured on a cluster for '${fault}': longest gap ${gap} s, ${one.lost} writes lost (medians of ${one.runs} runs), ${one.lostConfirmed} confirmed writes lost (total of all runs).`;
 }

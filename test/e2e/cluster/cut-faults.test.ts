@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { clientLabels } from '../../../src/contract/labels.js';
+import { clientLabels } from '../../../src/contract/names.js';
 import { check } from '../../support/load/checker.js';
 import { ClientPod } from './support/client-pod.js';
 import { Cutover, type RunningCutover } from './support/cutover.js';

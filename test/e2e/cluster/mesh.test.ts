@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { RESTRICTED_CONTAINER } from '../../../src/constructs/kube/pod.js';
-import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
+import { POD_NAME_LABEL } from '../../../src/contract/names.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';

@@ -1,7 +1,7 @@
 // @module-tag long
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { clientLabels } from '../../../src/contract/labels.js';
+import { clientLabels } from '../../../src/contract/names.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';

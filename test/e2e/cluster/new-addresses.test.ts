@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
+import { POD_NAME_LABEL } from '../../../src/contract/names.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { within } from './support/environment.js';

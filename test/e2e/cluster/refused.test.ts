@@ -1,7 +1,7 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import { afterAll, describe, expect, it } from 'vitest';
 import { compare } from '../../../src/cli/diff/compare.js';
-import { textOf } from '../../../src/cli/diff/normalize.js';
+import { textOf } from '../../../src/cli/diff/topology-manifest.js';
 import { IMMUTABLE_FIELDS } from '../../../src/cli/diff/volumes.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { withoutNamespace } from '../../../src/cli/shared/manifest-input.js';

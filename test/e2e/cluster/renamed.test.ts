@@ -1,6 +1,6 @@
 // @module-tag long
 import { it, onTestFinished } from 'vitest';
-import { clientLabels } from '../../../src/contract/labels.js';
+import { clientLabels } from '../../../src/contract/names.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { exporterTarget } from '../../../src/constructs/metrics/exporter-container.js';
-import { clientLabels } from '../../../src/contract/labels.js';
+import { clientLabels } from '../../../src/contract/names.js';
 import { EXPORTER_PORT } from '../../../src/contract/ports.js';
 import { encode } from '../../../src/redis/encode.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { onExit } from '../../../src/cli/shared/interrupt.js';
+import { onExit } from '../../../src/cli/shared/command.js';
 import { RehearsalNetwork } from '../../support/rehearsal-network.js';
 
 /** Gives each pod of a rehearsal its own disk and network link, and lets several faults keep the same pod down. */

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
-import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
+import { SentinelOrders } from '../../../src/programs/agent/act/executor.js';
 import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
 import { sentinelEvents } from '../../../src/programs/agent/observe/subscription.js';
 import { Front } from '../../../src/programs/gateway/front/front.js';

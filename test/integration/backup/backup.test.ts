@@ -1,9 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readIncarnations } from '../../../src/programs/backup/catalog.js';
 import { findBackup } from '../../../src/programs/backup/find.js';
-import type { Store } from '../../../src/programs/backup/store.js';
+import { readIncarnations, type Store } from '../../../src/programs/backup/store.js';
 import { replicaDumps, runBackup } from '../../../src/programs/backup/take.js';
 import { contents, fillWithAll } from '../mover/support/contents.js';
 import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';

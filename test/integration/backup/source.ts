@@ -1,4 +1,4 @@
-import type { BackupSource } from '../../../src/programs/backup/source.js';
+import type { BackupSource } from '../../../src/programs/backup/take.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
 
 export const OWNER = { topology: 'cache', namespace: 'shop' } as const;

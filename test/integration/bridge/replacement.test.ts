@@ -2,8 +2,7 @@
 import { buffer } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
-import { SentinelSource } from '../../../src/programs/backup/source.js';
-import { replicaDumps } from '../../../src/programs/backup/take.js';
+import { replicaDumps, SentinelSource } from '../../../src/programs/backup/take.js';
 import { deferred } from '../../../src/programs/runtime/task.js';
 import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import { selector } from '../../../src/contract/labels.js';
+import { selector } from '../../../src/contract/names.js';
 
 export interface Fixture {
   /** The ConfigMap's files. `main.sh` runs in the container, and the optional `side.sh` in a sidecar. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
-import type { Address } from '../../../src/redis/address.js';
+import type { Address } from '../../../src/redis/endpoint.js';
 import { own } from '../../support/own-processes.js';
 import { removeFolder } from '../../support/remove-folder.js';
 

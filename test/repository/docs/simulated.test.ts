@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../../src/simulator/scenarios/catalogue.js';
 import { rowOf } from '../../../src/simulator/scenarios/job.js';
-import { measure } from '../../../src/simulator/scenarios/measure.js';
+import { measure } from '../../../src/simulator/scenarios/scenario-run.js';
 import { jobOfPage, lineOf } from '../../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 

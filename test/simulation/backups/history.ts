@@ -1,10 +1,9 @@
 import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { RetentionPolicy } from '../../../src/contract/backups/retention-policy.js';
-import { folderOf, nameAt } from '../../../src/programs/backup/catalog.js';
 import { findBackup, readCatalog } from '../../../src/programs/backup/find.js';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';
-import type { Store } from '../../../src/programs/backup/store.js';
+import { folderOf, nameAt, type Store } from '../../../src/programs/backup/store.js';
 import { type Dump, runBackup } from '../../../src/programs/backup/take.js';
 import { textOf } from '../../../src/programs/runtime/http.js';
 import { Random } from '../../../src/simulator/model/random.js';

@@ -3,11 +3,12 @@ import { type Decision, decide } from '../../../src/programs/agent/decide/agent.
 import type { ObservedState, Vote } from '../../../src/programs/agent/decide/observed-state.js';
 import { Driver, type DriverHost, type DriverProps } from '../../../src/programs/agent/drive/driver.js';
 import type {
+  ConfirmationResult,
   PeerConnection,
   PeerConnectionEvents,
   RequestEnd,
-} from '../../../src/programs/agent/drive/peer-connection.js';
-import type { ConfirmationResult, Transport } from '../../../src/programs/agent/drive/transport.js';
+  Transport,
+} from '../../../src/programs/agent/drive/transport.js';
 import type { SimulatedQuery } from '../../../src/simulator/model/agent-process.js';
 import type { SettingOptions } from '../../../src/simulator/model/setting.js';
 import { runSeed } from '../../../src/simulator/random/run.js';

@@ -5,8 +5,8 @@ import type {
   PeerConnection,
   PeerConnectionEvents,
   RequestEnd,
-} from '../../../src/programs/agent/drive/peer-connection.js';
-import type { Transport } from '../../../src/programs/agent/drive/transport.js';
+  Transport,
+} from '../../../src/programs/agent/drive/transport.js';
 import type { RespQuery } from '../../../src/programs/agent/observe/link.js';
 import { type Observation, type Recording, summaryOf } from './record.js';
 import { type RecordedReply, replyTo } from './replies.js';

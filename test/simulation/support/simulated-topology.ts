@@ -5,7 +5,7 @@ import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
 import type { SimulatedServer } from '../../../src/simulator/model/server.js';
 import { drawSetting, type Setting, type SettingOptions } from '../../../src/simulator/model/setting.js';
 import { World } from '../../../src/simulator/model/world.js';
-import { line } from '../../../src/simulator/random/timeline.js';
+import { line } from '../../../src/simulator/random/run.js';
 
 const STEP_MS = 50;
 const HEALTHY_MS = 60_000;

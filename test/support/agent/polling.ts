@@ -1,8 +1,8 @@
 import { onTestFinished } from 'vitest';
 import type { MemberAddress } from '../../../src/programs/agent/decide/observed-state.js';
 import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
+import { OrderResults } from '../../../src/programs/agent/drive/driver.js';
 import { PeerPollers } from '../../../src/programs/agent/drive/peers.js';
-import { OrderResults } from '../../../src/programs/agent/drive/results.js';
 import { SocketTransport } from '../../../src/programs/agent/observe/transport.js';
 import type { TestContext } from './test-context.js';
 

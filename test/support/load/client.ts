@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
-import type { Discovery } from '../../../src/redis/find-master.js';
 import { type MasterWatch, ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import type { Discovery } from '../../../src/redis/sentinel.js';
 
 /** The address of a server or Sentinel. */
 export interface Address extends Pick<Endpoint, 'host' | 'port'> {

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { clientLabels, selector } from '../../../src/contract/labels.js';
 import type { MigrationSide, MoverEvent } from '../../../src/contract/mover.js';
+import { clientLabels, selector } from '../../../src/contract/names.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
 import { START } from './command.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';

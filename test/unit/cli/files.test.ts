@@ -7,7 +7,7 @@ import { parseAllDocuments } from 'yaml';
 import { allKeys, explain } from '../../../src/cli/explain/run.js';
 import { topologyText } from '../../../src/cli/init/run.js';
 import { ReadContext } from '../../../src/constructs/schema/read-context.js';
-import { topologyKeys } from '../../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../../src/constructs/topology/props.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
 

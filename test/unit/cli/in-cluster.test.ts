@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject, Resource } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../../src/cli/verify/run.js';
-import { labels as labelsOf } from '../../../src/contract/labels.js';
+import { labels as labelsOf } from '../../../src/contract/names.js';
 import { MAIN } from './command.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 import { observed } from './support/observed.js';

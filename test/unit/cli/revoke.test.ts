@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { selector } from '../../../src/contract/labels.js';
+import { selector } from '../../../src/contract/names.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const json = (value: unknown) => ({ out: JSON.stringify(value) });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ArchiveStatus } from '../../../src/contract/backup.js';
-import { type Component, labels as labelsOf } from '../../../src/contract/labels.js';
+import { type Component, labels as labelsOf } from '../../../src/contract/names.js';
 import { EVENTS, memberAnswers } from './support/backup-cluster.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 

@@ -12,7 +12,7 @@ import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation } from '../../../src/cli/status/observation.js';
 import { describePodProblem } from '../../../src/cli/status/pod-problem.js';
-import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
+import { POD_NAME_LABEL } from '../../../src/contract/names.js';
 import { type Deviation, observed } from './support/observed.js';
 
 const { objects: MANIFEST } = topologyManifest({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import type { AnyEntries } from '../../../src/constructs/schema/mappings.js';
-import { topologyKeys } from '../../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../../src/constructs/topology/props.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { BARE, CHANGES } from './every-key.js';
 

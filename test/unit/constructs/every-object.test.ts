@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { containersOf, podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
 import { RELEASE_FILES } from '../../../src/constructs/kube/release-files.js';
 import { amountOf } from '../../../src/constructs/schema/quantities.js';
-import { COMPONENT, TOPOLOGY } from '../../../src/contract/labels.js';
+import { COMPONENT, TOPOLOGY } from '../../../src/contract/names.js';
 import { everyFeature, LONGEST_NAME } from '../../support/every-feature.js';
 import type { PlainObject } from './synth.js';
 

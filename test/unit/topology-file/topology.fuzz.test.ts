@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { topologyKeys } from '../../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../../src/constructs/topology/props.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { TopologyFileError } from '../../../src/topology-file/problem.js';
 

@@ -1,7 +1,6 @@
 import type { Construct } from 'constructs';
-import type { Labels } from '../../../contract/labels.js';
-import { contentHash } from '../../kube/hash.js';
-import { addConfigMap, type Metadata } from '../../kube/objects.js';
+import type { Labels } from '../../../contract/names.js';
+import { addConfigMap, contentHash, type Metadata } from '../../kube/objects.js';
 import { type MonitoredTopology, selectorOf } from '../monitored-topology.js';
 import { DATASOURCE, type DashboardRow, type Panel } from './panel.js';
 import { backupRows, moverRows, siteRows, topologyRows } from './topology-rows.js';

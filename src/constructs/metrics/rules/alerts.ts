@@ -1,6 +1,5 @@
 import type { Construct } from 'constructs';
-import type { Labels } from '../../../contract/labels.js';
-import { objectNames } from '../../../contract/names.js';
+import { type Labels, objectNames } from '../../../contract/names.js';
 import type { CloseReason } from '../../../contract/relay.js';
 import { MAX_HEALTHY_LAG_SECONDS } from '../../../contract/site.js';
 import { addPrometheusObject, metadata, type PartProps, type RuleGroup } from '../../kube/objects.js';

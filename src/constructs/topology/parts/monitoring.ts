@@ -1,4 +1,4 @@
-import type { Component } from '../../../contract/labels.js';
+import type { Component } from '../../../contract/names.js';
 import {
   AGENT_PORT,
   ARCHIVE_PORT,

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { EXTERNAL_PORTS_PER_POD } from '../../../contract/external-ports.js';
-import type { Labels } from '../../../contract/labels.js';
+import type { Labels } from '../../../contract/names.js';
 import type { ExternalAccessOptions, ServiceOptions } from '../../access/services.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { choice, count, listOf, required, text, textsByName } from '../../schema/value-kind.js';

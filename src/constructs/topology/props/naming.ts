@@ -1,5 +1,4 @@
-import { OWN_LABELS } from '../../../contract/labels.js';
-import { MAX_TOPOLOGY_NAME_LENGTH } from '../../../contract/names.js';
+import { MAX_TOPOLOGY_NAME_LENGTH, OWN_LABELS } from '../../../contract/names.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { text, textsByName } from '../../schema/value-kind.js';
 import {

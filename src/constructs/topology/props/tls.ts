@@ -1,4 +1,4 @@
-import type { TlsKeys } from '../../kube/tls-volume.js';
+import type { TlsKeys } from '../../kube/pod-template.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, required, text } from '../../schema/value-kind.js';

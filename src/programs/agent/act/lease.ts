@@ -1,7 +1,7 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { AgentContext } from '../agent-context.js';
 import type { Order } from '../decide/orders.js';
-import type { OrderResults } from '../drive/results.js';
+import type { OrderResults } from '../drive/driver.js';
 import { Link } from '../observe/link.js';
 import { serverLink } from '../observe/transport.js';
 

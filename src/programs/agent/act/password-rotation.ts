@@ -9,11 +9,11 @@ import { type AgentEvent, errorEvent, event } from '../common/events.js';
 import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
 import type { PasswordProcess, PasswordStepName } from '../decide/password.js';
 import { PasswordDriver, type PasswordHost, type PasswordReply } from '../drive/password.js';
-import type { MutableSentinelState } from '../drive/peer-state.js';
 import { Periodic } from '../drive/periodic.js';
+import type { MutableSentinelState } from '../drive/transport.js';
 import { AGENT_LIMITS, type Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
-import type { SentinelOrders } from './sentinel-orders.js';
+import type { SentinelOrders } from './executor.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 

@@ -16,10 +16,9 @@ import { decidePause, type PauseReason, withPauseResult } from './pause.js';
 import { decideReceiving, isPhaseUndecided, withPromotedSentinel } from './receiving/receiving.js';
 import { holdStart } from './receiving/writer.js';
 import { isWritable } from './reports.js';
-import { awaitsFirstSync, decideRestart, hasOverwrittenFile } from './restart.js';
 import { type Decision, Round } from './round.js';
 import { decideSentinel } from './sentinel.js';
-import { AWAITS_MASTER, decideStart } from './start.js';
+import { AWAITS_MASTER, awaitsFirstSync, decideRestart, decideStart, hasOverwrittenFile } from './start.js';
 import { decideSwitchover, pausesWrites, triggerOf } from './switchover.js';
 
 /** The memory for the next round. Each decision replaces its own part. */

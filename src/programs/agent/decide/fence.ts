@@ -1,6 +1,6 @@
 import { event } from '../common/events.js';
 import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
-import type { Step } from './orders.js';
+import { idle, type Step } from './orders.js';
 import type { SavedMemory } from './saved-memory.js';
 import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
@@ -77,26 +77,21 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
   const { plan, now } = observed;
   const { fence, saved } = memory;
   if (!(plan.strict || plan.detectNodeLoss) || plan.holdsReplies || plan.minReplicas === 0)
-    return { memory, orders: [], needs: {}, why: 'fencing is off in this topology' };
+    return idle(memory, 'fencing is off in this topology');
   const info = runningInfo(observed);
-  if (!info) return { memory: cleared(memory), orders: [], needs: {}, why: 'no server' };
+  if (!info) return idle(cleared(memory), 'no server');
   if (info.role !== 'master') {
-    if (!saved.fenced) return { memory: cleared(memory), orders: [], needs: {}, why: 'not master' };
+    if (!saved.fenced) return idle(cleared(memory), 'not master');
     return liftFence(memory, 'no longer master');
   }
   // A switchover has its own, longer pause of writes.
   if (!noSwitchover) {
-    return {
-      memory: saved.fenced ? lifted(memory) : cleared(memory),
-      orders: [],
-      needs: {},
-      why: 'a switchover is in progress',
-    };
+    return idle(saved.fenced ? lifted(memory) : cleared(memory), 'a switchover is in progress');
   }
   if (saved.fenced) return whileFenced(observed, memory, info);
   const confirmed = confirmingReplicas(observed, info);
   if (confirmed.replicas >= plan.minReplicas)
-    return { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
+    return idle(cleared(memory), 'enough replicas confirm writes', CONFIRM_NEEDS);
   const { sentinelsRepliedAt } = fence;
   const needs = CONFIRM_NEEDS;
   const majorityReplies = 'too few replicas confirm writes, but a majority of the Sentinels replies';
@@ -124,23 +119,15 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
       again: 50,
     };
   }
-  return fenceMaster(observed, memory, answering, 'replicas-and-sentinel-majority-unreachable');
+  const reason = 'replicas-and-sentinel-majority-unreachable';
+  return {
+    ...stayFenced({ fence: { fencedAt: now }, saved: { ...saved, fenced: true } }),
+    log: [event('fenced', { replying: answering, sentinels: plan.sentinels.length, reason })],
+  };
 }
 
-function fenceMaster(
-  { plan, now }: ObservedState,
-  { saved }: FenceState,
-  answering: number,
-  reason: string,
-): Step<FenceState> {
-  return {
-    memory: { fence: { fencedAt: now }, saved: { ...saved, fenced: true } },
-    orders: [],
-    needs: PAUSED_NEEDS,
-    why: 'isolated: writes are paused',
-    log: [event('fenced', { replying: answering, sentinels: plan.sentinels.length, reason })],
-    again: 200,
-  };
+function stayFenced(memory: FenceState): Step<FenceState> {
+  return { ...idle(memory, 'isolated: writes are paused', PAUSED_NEEDS), again: 200 };
 }
 
 /**
@@ -188,24 +175,12 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
     now - replicasConnectedSince >= SENTINEL_RECONNECT_GRACE_MS &&
     !isSuspectedDown(observed, since);
   if ((isSafe && majoritySeesUp) || isPastReconnectGrace) return liftFence(memory, 'no longer isolated');
-  return {
-    memory: { fence: { fencedAt, replicasConnectedSince }, saved: memory.saved },
-    orders: [],
-    needs: PAUSED_NEEDS,
-    why: 'isolated: writes are paused',
-    again: 200,
-  };
+  return stayFenced({ fence: { fencedAt, replicasConnectedSince }, saved: memory.saved });
 }
 
 /** Resumes writes on a fenced master, and restarts the isolation checks at once. */
 function liftFence(memory: FenceState, why: string): Step<FenceState> {
-  return {
-    memory: lifted(memory),
-    orders: [],
-    needs: CONFIRM_NEEDS,
-    why,
-    log: [event('fence-lifted')],
-  };
+  return { ...idle(lifted(memory), why, CONFIRM_NEEDS), log: [event('fence-lifted')] };
 }
 
 /**

@@ -78,7 +78,7 @@ export function decideHang(
   const { plan, now } = observed;
   const seen = localServer(observed);
   if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
-    return { memory, orders: [], needs: {}, why: 'the server is not listening' };
+    return idle(memory, 'the server is not listening');
   }
   const reason = whyUseless(observed, seenAsMaster, input);
   if (reason !== undefined) return kill(observed, memory, { reason });
@@ -89,7 +89,7 @@ export function decideHang(
   const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
   const confirmSilence = unanswered ? now - confirmPendingSince : 0;
   if (seen.pendingSince === undefined) {
-    return { memory, orders: [], needs: confirmSilence >= 150 ? { own: 100 } : {}, why: 'the server replies' };
+    return idle(memory, 'the server replies', confirmSilence >= 150 ? { own: 100 } : {});
   }
   const infoSilence = now - seen.pendingSince;
   const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
@@ -179,24 +179,15 @@ export function decideBusyLoop(observed: ObservedState, before: BusyLoopMemory):
   const memory = isPodMissing ? { ...before, normalSamples: 0 } : before;
   const { normalSamples = 0 } = memory;
   const needs = { cpu: normalSamples < CALM_SAMPLES ? memory.everyMs : MAX_SAMPLE_INTERVAL_MS };
-  if (!plan.hasSentinel || observed.sentinel.state !== 'running')
-    return { memory, orders: [], needs: {}, why: 'no Sentinel is running' };
-  if (!cpu || cpu.at <= memory.seenAt) return { memory, orders: [], needs, why: 'no new CPU sample' };
+  if (!plan.hasSentinel || observed.sentinel.state !== 'running') return idle(memory, 'no Sentinel is running');
+  if (!cpu || cpu.at <= memory.seenAt) return idle(memory, 'no new CPU sample', needs);
   if (cpu.percent < BUSY_LOOP_CPU_PERCENT) {
-    return {
-      memory: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at, normalSamples: normalSamples + 1 },
-      orders: [],
-      needs,
-      why: 'CPU usage is normal',
-    };
+    const calm = { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at, normalSamples: normalSamples + 1 };
+    return idle(calm, 'CPU usage is normal', needs);
   }
   if (!memory.isBusy) {
-    return {
-      memory: { everyMs: memory.everyMs, isBusy: true, seenAt: cpu.at },
-      orders: [],
-      needs,
-      why: 'CPU usage is high; the Sentinel may be in a busy loop',
-    };
+    const suspected = { everyMs: memory.everyMs, isBusy: true, seenAt: cpu.at };
+    return idle(suspected, 'CPU usage is high; the Sentinel may be in a busy loop', needs);
   }
   const everyMs = Math.min(MAX_SAMPLE_INTERVAL_MS, memory.everyMs * 2);
   return {

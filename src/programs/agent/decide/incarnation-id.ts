@@ -2,8 +2,7 @@ import { isRestoring } from '../../../contract/receiving.js';
 import { newestWriter } from '../../../contract/writer.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
-import { save } from './receiving/phase.js';
-import { WATCH_PEERS } from './receiving/state.js';
+import { save, WATCH_PEERS } from './receiving/phase.js';
 import { otherServers, runningInfo } from './views.js';
 
 /** How long a master without a data set ID waits for the other agents to report theirs, before it creates a new ID. */

@@ -1,8 +1,8 @@
 import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
-import type { Order, PollNeeds, Step } from './orders.js';
-import { awaitsFirstSync } from './restart.js';
+import { idle, type Order, type PollNeeds, type Step } from './orders.js';
 import type { SavedMemory } from './saved-memory.js';
+import { awaitsFirstSync } from './start.js';
 import { freshView, infoAt, isDetached, runningInfo } from './views.js';
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */
@@ -91,12 +91,7 @@ export function decideMaintenance(
       memory.maintenance.role === undefined
         ? memory.maintenance
         : { ...memory.maintenance, role: undefined, file: undefined };
-    return {
-      memory: { maintenance, saved: memory.saved },
-      orders: [],
-      needs: { own: CATCH_UP_POLL_MS },
-      why: 'no server is running',
-    };
+    return idle({ maintenance, saved: memory.saved }, 'no server is running', { own: CATCH_UP_POLL_MS });
   }
   return info.role === 'master'
     ? maintainMaster(observed, memory, info, writableEpoch)
@@ -109,15 +104,11 @@ function maintainMaster(
   info: ServerInfo,
   writableEpoch: number | undefined,
 ): Step<MaintenanceState> {
-  const orders: Order[] = [];
   const log: AgentEvent[] = [];
-  const file = trackDataFile(observed.plan, maintenance, info, true);
-  orders.push(...file.orders);
-  if (maintenance.role !== 'master') {
-    if (info.priority !== 0) {
-      orders.push({ do: 'set-priority', value: 0 });
-      log.push(event('priority', { value: 0, reason: 'master' }));
-    }
+  const { orders, holds } = trackDataFile(observed.plan, maintenance, info, true);
+  if (maintenance.role !== 'master' && info.priority !== 0) {
+    orders.push({ do: 'set-priority', value: 0 });
+    log.push(event('priority', { value: 0, reason: 'master' }));
   }
   if (observed.promoteOrdered && writableEpoch !== undefined) orders.push({ do: 'forget-promote' });
   let mark = maintenance.mark;
@@ -142,7 +133,7 @@ function maintainMaster(
     }
   }
   const memory: MaintenanceState = {
-    maintenance: { role: 'master', file: file.holds, mark },
+    maintenance: { role: 'master', file: holds, mark },
     saved: saved.seenAsMaster ? saved : { ...saved, seenAsMaster: true },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
@@ -164,7 +155,6 @@ function maintainReplica(
   { maintenance, saved }: MaintenanceState,
   info: ServerInfo,
 ): Step<MaintenanceState> {
-  const orders: Order[] = [];
   const log: AgentEvent[] = [];
   const inSync = info.linkUp && !info.syncing && !info.loading;
   const pollMs = inSync ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
@@ -173,8 +163,8 @@ function maintainReplica(
   // The AOF stays up to date until a sync begins. A partial resync begins as soon as the server has a master.
   const mayResume = saved.restart?.substitute === 'snapshot' && !isDetached(info, observed.plan.me);
   const isUnchanged = awaitsFirstSync(observed, saved.restart) && !mayResume;
-  const file = trackDataFile(observed.plan, maintenance, isUnchanged ? { ...info, isOnDisk: true } : info, inSync);
-  orders.push(...file.orders);
+  const fileInfo = isUnchanged ? { ...info, isOnDisk: true } : info;
+  const { orders, holds } = trackDataFile(observed.plan, maintenance, fileInfo, inSync);
   if (inSync) {
     if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
     // An INFO from before the last order would still show priority 0.
@@ -187,7 +177,7 @@ function maintainReplica(
   const memory: MaintenanceState = {
     maintenance: {
       role: 'replica',
-      file: file.holds,
+      file: holds,
       raisedAt,
     },
     saved: saved.seenAsMaster ? { ...saved, seenAsMaster: false } : saved,

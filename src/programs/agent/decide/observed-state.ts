@@ -137,13 +137,17 @@ export interface VolumeData {
   readonly whyNoSnapshot?: string;
 }
 
-/** The state that the Sentinel saved on its volume. */
-export interface SavedSentinelState {
-  /** The last known master. Undefined if the Sentinel has no saved state. */
-  readonly master?: MemberAddress;
+/** The epochs in a Sentinel's configuration file. */
+export interface SentinelEpochs {
   readonly configEpoch: number;
   readonly leaderEpoch: number;
   readonly currentEpoch: number;
+}
+
+/** The state that the Sentinel saved on its volume. */
+export interface SavedSentinelState extends SentinelEpochs {
+  /** The last known master. Undefined if the Sentinel has no saved state. */
+  readonly master?: MemberAddress;
   /** Whether this Sentinel has ever seen a replica in sync with a master, which means that the topology is not new. */
   readonly hadData: boolean;
 }

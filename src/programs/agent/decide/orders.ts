@@ -1,7 +1,7 @@
 import type { IncarnationRecord } from '../../../contract/receiving.js';
 import type { AgentEvent } from '../common/events.js';
 import type { EpochRecord, Role } from '../protocol/state.js';
-import type { MemberAddress } from './observed-state.js';
+import type { MemberAddress, SentinelEpochs } from './observed-state.js';
 
 /**
  * An action that a decision requests. The agent executes each order once, with a timeout. If an order has a `number`,
@@ -19,13 +19,7 @@ export type Order =
   | { readonly do: 'end-server' }
   /** Sends SIGKILL to the local Sentinel. */
   | { readonly do: 'end-sentinel' }
-  | {
-      readonly do: 'start-sentinel';
-      readonly master: MemberAddress;
-      readonly configEpoch: number;
-      readonly leaderEpoch: number;
-      readonly currentEpoch: number;
-    }
+  | ({ readonly do: 'start-sentinel'; readonly master: MemberAddress } & SentinelEpochs)
   /** Sets a flag on the data volume, or clears it if `holds` is false. */
   | { readonly do: 'set-fact'; readonly fact: VolumeFact; readonly holds: boolean }
   /** Clears an operator's `promote` request. */
@@ -101,7 +95,7 @@ export type Order =
   /** Lets the preStop hook return. Unless `whyNoSnapshot` is set, the server is first configured to save a snapshot. */
   | { readonly do: 'release-hook'; readonly whyNoSnapshot?: string };
 
-/** The data that a starting server loads instead of its AOF (see restart.ts). */
+/** The data that a starting server loads instead of its AOF (see start.ts). */
 export type Substitute = 'snapshot' | 'nothing';
 
 /** A flag that is stored on the volume, because it must outlive the pod. */

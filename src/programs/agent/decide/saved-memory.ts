@@ -1,4 +1,4 @@
-import type { RestartMemory } from './restart.js';
+import type { RestartMemory } from './start.js';
 
 /** The state that survives a restart of the agent. It is stored in the pod's in-memory volume. */
 export interface SavedMemory {

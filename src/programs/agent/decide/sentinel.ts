@@ -1,7 +1,7 @@
 import { type AgentEvent, event } from '../common/events.js';
 import { HANG_TIMEOUT_MS } from './hang.js';
-import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
-import type { Order, PollNeeds, Step } from './orders.js';
+import type { MasterView, MemberAddress, ObservedState, SentinelEpochs } from './observed-state.js';
+import { idle, type Order, type PollNeeds, type Step } from './orders.js';
 import type { SavedMemory } from './saved-memory.js';
 import { freshView, isOpaque, isSilent, reportedMaster } from './views.js';
 
@@ -52,7 +52,7 @@ const STUCK_LINK_MS = 3000;
  */
 export function decideSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
   const { plan, sentinel } = observed;
-  if (!plan.hasSentinel) return { memory, orders: [], needs: {}, why: 'no Sentinel in this pod' };
+  if (!plan.hasSentinel) return idle(memory, 'no Sentinel in this pod');
   if (sentinel.state === 'waiting') return startSentinel(observed, memory);
   return supervise(observed, memory);
 }
@@ -62,7 +62,7 @@ function killSentinel(observed: ObservedState, memory: SentinelSupervision): Ste
   const { now } = observed;
   const { killedAt } = memory.sentinel;
   if (killedAt !== undefined && now - killedAt < SENTINEL_ORDER_RETRY_MS) {
-    return { memory, orders: [], needs: { nearest: 1000 }, why: 'the local Sentinel was killed', again: 1000 };
+    return { ...idle(memory, 'the local Sentinel was killed', { nearest: 1000 }), again: 1000 };
   }
   return {
     memory: { ...memory, sentinel: { ...memory.sentinel, killedAt: now } },
@@ -72,8 +72,6 @@ function killSentinel(observed: ObservedState, memory: SentinelSupervision): Ste
     log: [event('sentinel-killed', { limitMs: HANG_TIMEOUT_MS, reason: 'unresponsive' })],
   };
 }
-
-type View = NonNullable<ObservedSentinel['view']>;
 
 /** The result of supervising a running Sentinel. It is mutable, so that several functions can add to it. */
 interface StepBuilder {
@@ -93,7 +91,7 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
   if (sentinel.state === 'running' && silence >= HANG_TIMEOUT_MS) return killSentinel(observed, memory);
   const view = freshView(seen, Math.max(sentinel.since, now - 2500));
   if (sentinel.state !== 'running' || !view)
-    return { memory, orders: [], needs: { nearest: 200 }, why: 'the local Sentinel does not reply yet' };
+    return idle(memory, 'the local Sentinel does not reply yet', { nearest: 200 });
   const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataRecorded);
   const needs: PollNeeds = hadData ? { nearest: memory.saved.patient ? 300 : 1000 } : { nearest: 300, replicas: 1000 };
   const draft: StepBuilder = {
@@ -117,7 +115,7 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
 /**
  * Keeps a newly started Sentinel's down-after high until it has reached the master, or `STARTUP_GRACE_MS` has passed.
  */
-function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean, draft: StepBuilder): void {
+function awaitFirstContact(observed: ObservedState, view: MasterView, hadData: boolean, draft: StepBuilder): void {
   const { now } = observed;
   const { graceSince, masterRepliesSince } = draft.sentinel;
   const isResponding = !view.met && isMasterResponding(observed, view.master);
@@ -176,7 +174,7 @@ function startSentinel(observed: ObservedState, memory: SentinelSupervision): St
   const { now, sentinelState: state } = observed;
   const { startedAt, adoptingSince = now } = memory.sentinel;
   if (startedAt !== undefined && startedAt >= observed.sentinel.since && now - startedAt < SENTINEL_ORDER_RETRY_MS) {
-    return { memory, orders: [], needs: {}, why: 'start requested', again: 100 };
+    return { ...idle(memory, 'start requested'), again: 100 };
   }
   if (state.master !== undefined) {
     return start(observed, memory, state.master, state, [
@@ -253,7 +251,7 @@ function withChanges(memory: SentinelSupervision, changes: Partial<SentinelMemor
 }
 
 function wait(memory: SentinelSupervision, why: string, needs: PollNeeds): Step<SentinelSupervision> {
-  return { memory, orders: [], needs, why, again: 100 };
+  return { ...idle(memory, why, needs), again: 100 };
 }
 
 function delay(memory: SentinelSupervision): Step<SentinelSupervision> {
@@ -297,17 +295,11 @@ const NOT_ADOPTING: Partial<SentinelMemory> = {
   adoptingSince: undefined,
 };
 
-interface Epochs {
-  readonly configEpoch: number;
-  readonly leaderEpoch: number;
-  readonly currentEpoch: number;
-}
-
 function start(
   observed: ObservedState,
   memory: SentinelSupervision,
   master: MemberAddress,
-  epochs: Epochs,
+  epochs: SentinelEpochs,
   log: AgentEvent[],
 ): Step<SentinelSupervision> {
   const configEpoch = observed.sentinelState.hadData && epochs.configEpoch === 0 ? 1 : epochs.configEpoch;

@@ -4,7 +4,7 @@ import { isConsideredDown, type Trigger } from './detection.js';
 import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
 import { addressOf, isWritable, recentReport, recentReports } from './reports.js';
-import { whyNoSnapshot } from './restart.js';
+import { whyNoSnapshot } from './start.js';
 import { freshInfo, freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** How long the agent looks for a replica and requests votes before it gives up. Writes continue in the meantime. */

@@ -2,18 +2,16 @@ import type { Clock } from '../common/clock.js';
 import type { AgentEvent } from '../common/events.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
 import type { Memory } from '../decide/memory.js';
-import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../decide/observed-state.js';
+import type { AgentReport, ObservedAgent, ObservedState, OrderResult, PodConfig } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import type { SavedMemory } from '../decide/saved-memory.js';
 import type { EpochRecord } from '../protocol/state.js';
 import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
-import { LeaseTracker } from './lease-tracker.js';
 import { PeerPollers } from './peers.js';
-import { OrderResults } from './results.js';
-import { Scheduler } from './scheduler.js';
-import type { Transport } from './transport.js';
+import { LeaseTracker, Scheduler } from './scheduler.js';
+import type { Mutable, Transport } from './transport.js';
 
-export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
+export type MutableObservedState = Mutable<ObservedState>;
 /** The orders that `Driver` passes to its host (the pod or the simulator). It executes the others itself. */
 export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' | 'save-record' }>;
 export type Decide = (observed: ObservedState, memory: Memory) => Decision;
@@ -260,5 +258,31 @@ export class Driver<Query> {
     const now = this.props.host.clock.now();
     if (now < this.leases.lateAt && this.scheduler.onlyPolls(now, this.peers.awaitsLocalReply)) this.poll(now);
     else this.runOnce();
+  }
+}
+
+const RESULT_TTL_MS = 30_000;
+const MAX_RESULTS = 200;
+
+export class OrderResults {
+  readonly map = new Map<number, OrderResult>();
+  private readonly at = new Map<number, number>();
+
+  constructor(
+    private readonly now: () => number,
+    private readonly changed: () => void,
+  ) {}
+
+  set(number: number | undefined, result: OrderResult): void {
+    if (number === undefined) return;
+    const now = this.now();
+    this.map.set(number, result);
+    this.at.set(number, now);
+    for (const [old, at] of this.at) {
+      if (this.at.size <= MAX_RESULTS && now - at < RESULT_TTL_MS) break;
+      this.at.delete(old);
+      this.map.delete(old);
+    }
+    this.changed();
   }
 }

@@ -1,6 +1,6 @@
 import type { IncarnationRecord, IncarnationStatus, OrderReply, ReceiveOrder } from '../../../contract/receiving.js';
 import type { MemberAddress, ObservedIncarnation, ObservedState, PeerReport } from '../decide/observed-state.js';
-import { headOf, isAttached, otherMembers } from '../decide/receiving/state.js';
+import { headOf, isAttached, otherMembers } from '../decide/receiving/phase.js';
 import { runningInfo } from '../decide/views.js';
 
 /**

@@ -1,6 +1,6 @@
-import type { Contact } from '../decide/observed-state.js';
-import type { PeerConnection, PeerConnectionEvents, RequestEnd } from './peer-connection.js';
+import type { Contact, PollState } from '../decide/observed-state.js';
 import { nextDue } from './periodic.js';
+import type { Mutable, PeerConnection, PeerConnectionEvents, RequestEnd } from './transport.js';
 
 /** A connection is closed if a request has had no reply for this long. */
 const REQUEST_TIMEOUT_MS = 5000;
@@ -10,11 +10,7 @@ export const RECONNECT_MS = 200;
 const MIN_POLL_INTERVAL_MS = 3;
 
 /** The part of a peer's observed state that `PeerPoller` updates. */
-export interface MutablePollState {
-  contact: Contact;
-  askedAt: number;
-  answeredAt?: number;
-  pendingSince?: number;
+export interface MutablePollState extends Mutable<PollState> {
   /** The time at which the peer began to reply BUSY. */
   busySince?: number;
 }

@@ -2,7 +2,7 @@ import { Connection } from '../../../redis/connection.js';
 import type { Outcome, Reply } from '../../../redis/outcome.js';
 import { LIMITS, type ParserLimits } from '../../../redis/parser.js';
 import type { LinkCredentials } from '../auth/accounts.js';
-import type { PeerConnection, PeerConnectionEvents, RequestEnd } from '../drive/peer-connection.js';
+import type { PeerConnection, PeerConnectionEvents, RequestEnd } from '../drive/transport.js';
 import type { EndpointResolver } from '../tls/tls-store.js';
 
 export interface LinkProps {

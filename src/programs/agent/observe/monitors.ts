@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { MemoryLimitStatus } from '../../../contract/agent-status.js';
 import { MAX_CLOCK_OFFSET_MS } from '../../../contract/conditions.js';
 import { GATEWAY_HEARTBEAT_PATH, GATEWAY_SILENCE_MS } from '../../../contract/relay.js';
-import type { Address } from '../../../redis/address.js';
+import type { Address } from '../../../redis/endpoint.js';
 import { parseInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
 import { event } from '../common/events.js';

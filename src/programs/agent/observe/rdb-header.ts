@@ -1,6 +1,5 @@
 import { MalformedData } from '../../replication/rdb/format.js';
-import { readAux } from '../../replication/rdb/header.js';
-import { readAll } from '../../replication/rdb/reader.js';
+import { readAll, readAux } from '../../replication/rdb/reader.js';
 import type { EngineProgram } from '../config/agent-settings.js';
 
 export interface RdbHeader {

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { TailChecksum } from '../../replication/rdb/checksum.js';
 import { CHECKSUM_BYTES, emptyDump, MalformedData, OPCODE } from '../../replication/rdb/format.js';
-import { findReadablePart } from '../../replication/rdb/readable-part.js';
+import { findReadablePart } from '../../replication/rdb/records.js';
 import { replaceFileOnDisk } from '../common/files.js';
 import { type ByteRange, formatManifest, MANIFEST, readChunks, sizeWithoutZeros } from './append-only.js';
 import { checkData, type DataSource } from './data-files.js';

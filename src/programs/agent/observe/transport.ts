@@ -13,9 +13,15 @@ import { BUSY_LOOP_CPU_PERCENT } from '../decide/hang.js';
 import type { MemberAddress, ObservedState, PodConfig } from '../decide/observed-state.js';
 import { isEquivalentInfo, isEquivalentView } from '../decide/steady-state.js';
 import type { MemberNames } from '../discovery/dns.js';
-import type { PeerConnection, PeerConnectionEvents } from '../drive/peer-connection.js';
-import type { MutableSentinelState, MutableServerState } from '../drive/peer-state.js';
-import type { ConfirmationResult, ConnectionPurpose, Transport } from '../drive/transport.js';
+import type {
+  ConfirmationResult,
+  ConnectionPurpose,
+  MutableSentinelState,
+  MutableServerState,
+  PeerConnection,
+  PeerConnectionEvents,
+  Transport,
+} from '../drive/transport.js';
 import { certificateIdIn } from '../tls/tls-store.js';
 import { isWritingFirstAof } from './append-only.js';
 import { type Link, type LinkProps, RespConnection, type RespQuery } from './link.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { TLS_FILES } from '../../runtime/tls-files.js';
-import type { MemberAddress } from '../decide/observed-state.js';
+import type { MemberAddress, SentinelEpochs } from '../decide/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 
 /**
@@ -10,23 +10,27 @@ import type { TlsConfig } from '../tls/tls-store.js';
  */
 export const CLOSED_PORT = 1;
 
-export interface RedisConfInput {
-  /** The part of the configuration that all servers share, from the ConfigMap. */
-  readonly common: string;
+/** The settings that the configuration files of servers and Sentinels have in common. */
+interface ProcessConfInput {
   readonly bind: string;
   readonly port: number;
-  /** The default for `busy-reply-threshold`, in milliseconds. */
-  readonly busyReplyMs: number;
   readonly dir: string;
-  /** The path of the PID file. See `pidFilePath`. */
-  readonly pidFile: string;
-  /** The address that the server announces to its master. */
+  /** The address that the process announces to its peers. */
   readonly me: MemberAddress;
   readonly authLines: readonly string[];
-  /** The credentials that the server uses to replicate from a master. */
-  readonly login: Login;
   /** The TLS settings. Undefined without TLS. */
   readonly tls?: TlsConfig;
+}
+
+export interface RedisConfInput extends ProcessConfInput {
+  /** The part of the configuration that all servers share, from the ConfigMap. */
+  readonly common: string;
+  /** The default for `busy-reply-threshold`, in milliseconds. */
+  readonly busyReplyMs: number;
+  /** The path of the PID file. See `pidFilePath`. */
+  readonly pidFile: string;
+  /** The credentials that the server uses to replicate from a master. */
+  readonly login: Login;
 }
 
 /**
@@ -55,29 +59,22 @@ export function redisConf(input: RedisConfInput): string {
   return `${lines.join('\n')}\n`;
 }
 
-export interface SentinelConfInput extends Required<PreviousSentinelState> {
+export interface SentinelConfInput extends ProcessConfInput, Required<PreviousSentinelState> {
   /**
    * The part of the configuration that all Sentinels share, from the ConfigMap. It must follow the `sentinel monitor`
    * line.
    */
   readonly common: string;
-  readonly bind: string;
-  readonly port: number;
   readonly redisPort: number;
-  readonly dir: string;
   readonly masterName: string;
   readonly quorum: number;
-  readonly me: MemberAddress;
   readonly servers: readonly MemberAddress[];
   readonly sentinels: readonly MemberAddress[];
   readonly sentinelIds: readonly string[];
-  readonly authLines: readonly string[];
   /** The credentials that the Sentinel uses for the servers. */
   readonly serverLogin: Login;
   /** The credentials that the Sentinel uses for other Sentinels. */
   readonly sentinelLogin: Login;
-  /** The TLS settings. Undefined without TLS. */
-  readonly tls?: TlsConfig;
 }
 
 /**
@@ -124,11 +121,8 @@ export function identity(...words: readonly (string | number)[]): string {
 }
 
 /** The state that is carried over from a Sentinel's previous configuration file. */
-export interface PreviousSentinelState {
+export interface PreviousSentinelState extends SentinelEpochs {
   readonly master?: MemberAddress;
-  readonly configEpoch: number;
-  readonly leaderEpoch: number;
-  readonly currentEpoch: number;
 }
 
 /** Extracts the master and the epochs from `sentinel.conf`. A missing or invalid epoch is read as 0. */

@@ -7,9 +7,8 @@ import {
   type PasswordTest,
 } from '../../../contract/connection-test.js';
 import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { formatAddress } from '../../../redis/address.js';
 import { ask } from '../../../redis/connection.js';
-import type { Endpoint } from '../../../redis/endpoint.js';
+import { type Endpoint, formatAddress } from '../../../redis/endpoint.js';
 import { derivedPassword } from '../../../redis/internal-users.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';

@@ -8,21 +8,18 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { addressesByName, type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import { replaceFile } from '../common/files.js';
-import type { AgentSettings, TlsTransitionSettings } from '../config/agent-settings.js';
+import type { AgentSettings, AgentTlsSettings } from '../config/agent-settings.js';
 import type { InternalEndpoint } from './dual-mode-listener.js';
 
 /** Maps a member's address and port to the endpoint to connect to, including TLS options. */
 export type EndpointResolver = (address: string, port: number) => Pick<Endpoint, 'host' | 'port' | 'tls'>;
 
-export interface TlsConfig {
+export interface TlsConfig extends AgentTlsSettings {
   /**
    * The directory with the certificate's three files. The files in this directory never change, so the certificate and
    * the key always match.
    */
   readonly dir: string;
-  readonly clients: 'none' | 'optional' | 'required';
-  /** Set only while TLS is being turned on or off. */
-  readonly transition?: TlsTransitionSettings;
 }
 
 const FOLDER = /^tls\.([0-9a-f]{16})$/;

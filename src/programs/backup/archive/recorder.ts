@@ -3,7 +3,7 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { type Info, includesHistory, positionIn, type ReplicationPosition } from '../../../redis/info.js';
 import { CommandFramer, type Frame } from '../../replication/framer.js';
 import type { SourceLink } from '../../replication/source-link.js';
-import type { BackupSource } from '../source.js';
+import type { BackupSource } from '../take.js';
 import type { Segment } from './segments.js';
 
 /**

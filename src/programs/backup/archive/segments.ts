@@ -1,6 +1,5 @@
 import type { BackupManifest, Flush, RecoveryWindow } from '../../../contract/backups/catalog.js';
-import { nameAt } from '../catalog.js';
-import type { Store } from '../store.js';
+import { nameAt, type Store } from '../store.js';
 
 /** One file of the archive, which holds a part of the replication stream. All fields are encoded in the file's name. */
 export interface Segment {

@@ -7,7 +7,7 @@ import { FeedServer, LinkClosed, newReplicationId, type ReplicaLink } from '../.
 import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
 import { MalformedData } from '../../replication/rdb/format.js';
-import type { Chunks } from '../../replication/rdb/header.js';
+import type { Chunks } from '../../replication/rdb/reader.js';
 import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/receiving-topology.js';
 import { CommandTranslator, commandTable } from '../../replication/translate-command.js';
 import { retry } from '../../runtime/retry.js';

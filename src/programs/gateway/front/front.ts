@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { Address } from '../../../redis/address.js';
-import { dial, type TlsConnectOptions } from '../../../redis/endpoint.js';
+import { type Address, dial, type TlsConnectOptions } from '../../../redis/endpoint.js';
 import { type AddressMapper, ReplyRewriter, rewriteAddresses } from './reply-rewriter.js';
 import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
 

@@ -1,6 +1,6 @@
 import { externalPorts } from '../../../contract/external-ports.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { type Address, formatAddress } from '../../../redis/address.js';
+import { type Address, formatAddress } from '../../../redis/endpoint.js';
 import { ProtocolError } from '../../../redis/parser.js';
 import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 

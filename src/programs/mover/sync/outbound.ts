@@ -2,7 +2,7 @@ import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { canResume, hashesWithFieldTtls, includesHistory, positionIn, totalKeys } from '../../../redis/info.js';
 import { engineOf } from '../../replication/engine.js';
-import { peekHeader } from '../../replication/rdb/header.js';
+import { peekHeader } from '../../replication/rdb/reader.js';
 import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
 import type { Task } from '../../runtime/task.js';

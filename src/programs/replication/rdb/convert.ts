@@ -12,9 +12,8 @@ import {
   TYPE,
   UnknownRecord,
 } from './format.js';
-import { type Chunks, type DumpHeader, peekHeader } from './header.js';
 import { elementsOf } from './listpack.js';
-import { type Parsing, Reader } from './reader.js';
+import { type Chunks, type DumpHeader, type Parsing, peekHeader, Reader } from './reader.js';
 import {
   FIELD_TTL_TYPES,
   readHashFields,

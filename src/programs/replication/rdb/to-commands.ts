@@ -1,8 +1,7 @@
 import type { Argument } from '../../../redis/encode.js';
 import { type RunningEngine, readsRdbVersion, Untranslatable } from '../engine.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, MalformedData, OPCODE, TYPE, UnknownRecord } from './format.js';
-import { type Chunks, versionIn } from './header.js';
-import { type Parsing, Reader, readAll } from './reader.js';
+import { type Chunks, type Parsing, Reader, readAll, versionIn } from './reader.js';
 import { type RecordMetadata, readMetadata } from './records.js';
 import { MAX_RESTORE_BYTES, restoreCommand, valueToCommands } from './value-commands.js';
 

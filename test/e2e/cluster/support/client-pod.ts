@@ -1,6 +1,6 @@
 import { build } from 'esbuild';
 import { NODE_IMAGE } from '../../../../src/constructs/kube/images.js';
-import { clientLabels } from '../../../../src/contract/labels.js';
+import { clientLabels } from '../../../../src/contract/names.js';
 import type { Observation } from '../../../support/load/observation.js';
 import type { Dialogue } from './dialogue.js';
 import { root } from './environment.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
-import { clientLabels, selector } from '../../../../src/contract/labels.js';
+import { clientLabels, selector } from '../../../../src/contract/names.js';
 import { deviations, type Expectation } from '../../../support/load/observation.js';
 import { ClientPod } from './client-pod.js';
 import { namespaceOf } from './environment.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NODE_IMAGE } from '../../../../src/constructs/kube/images.js';
-import { clientLabels } from '../../../../src/contract/labels.js';
+import { clientLabels } from '../../../../src/contract/names.js';
 import { IMAGES } from '../../../../src/contract/versions/images.js';
 import type { KubeObject } from './objects.js';
 

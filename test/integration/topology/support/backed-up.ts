@@ -1,7 +1,7 @@
 import { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { AGENT_PORT } from '../../../../src/contract/ports.js';
-import { SentinelSource } from '../../../../src/programs/backup/source.js';
+import { SentinelSource } from '../../../../src/programs/backup/take.js';
 import { closeAfterTest } from '../../../support/test-cleanup.js';
 import { objectsOf } from './rehearsed.js';
 

@@ -4,7 +4,7 @@ import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it, test } from 'vitest';
 import { compare, RULES } from '../../../../src/cli/diff/compare.js';
-import { templateText } from '../../../../src/cli/diff/normalize.js';
+import { templateText } from '../../../../src/cli/diff/topology-manifest.js';
 import { IMMUTABLE_FIELDS } from '../../../../src/cli/diff/volumes.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { Auth, RedisSentinel } from '../../../../src/index.js';

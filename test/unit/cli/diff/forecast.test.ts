@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare } from '../../../../src/cli/diff/compare.js';
-import { comparisonText } from '../../../../src/cli/diff/text.js';
+import { comparisonText } from '../../../../src/cli/diff/run.js';
 import { TopologyFileError } from '../../../../src/topology-file/problem.js';
 import { isLong } from '../../../support/long.js';
 import { objectsOf } from './topologies.js';

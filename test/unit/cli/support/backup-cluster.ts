@@ -1,6 +1,6 @@
 import type { BackupEvent } from '../../../../src/contract/backup.js';
 import type { Backup, Catalog, CatalogEntry } from '../../../../src/contract/backups/catalog.js';
-import { labels as labelsOf } from '../../../../src/contract/labels.js';
+import { labels as labelsOf } from '../../../../src/contract/names.js';
 import type { Phase } from '../../../../src/contract/receiving.js';
 import type { WriterRecord } from '../../../../src/contract/writer.js';
 import { synth } from '../../constructs/synth.js';

@@ -1,4 +1,4 @@
-import { labels as labelsOf } from '../../../../src/contract/labels.js';
+import { labels as labelsOf } from '../../../../src/contract/names.js';
 import type { Answers } from './fake-kubectl.js';
 import { observed } from './observed.js';
 

@@ -5,7 +5,7 @@ import { ExternalRedis, Persistence, type RedisSentinelProps, Sentinels } from '
 import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import { event } from '../../../../src/programs/agent/common/events.js';
 import { newMemory } from '../../../../src/programs/agent/decide/agent.js';
-import { metrics } from '../../../../src/programs/agent/http/metrics.js';
+import { metrics } from '../../../../src/programs/agent/http/endpoints.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { archiveMetrics } from '../../../../src/programs/backup/archive/archive.js';
 import { metricsOf } from '../../../../src/programs/mover/attempt.js';

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { expect, test } from 'vitest';
-import { topologyKeys } from '../../../../src/constructs/topology/keys.js';
+import { topologyKeys } from '../../../../src/constructs/topology/props.js';
 import { Maxmemory, Persistence, RedisSentinel, TopologyValidationError } from '../../../../src/index.js';
 
 function synthesize(props: object): unknown {

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ExporterPasswords, prepareExporter } from '../../../../src/programs/agent/auth/exporter.js';
+import { ExporterPasswords, prepareExporter } from '../../../../src/programs/agent/auth/accounts.js';
 import { Passwords } from '../../../../src/programs/agent/auth/passwords.js';
 import { type AgentEvent, formatEvent } from '../../../../src/programs/agent/common/events.js';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';

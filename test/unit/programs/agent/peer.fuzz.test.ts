@@ -5,7 +5,7 @@ import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import type { Contact } from '../../../../src/programs/agent/decide/observed-state.js';
 import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/dns.js';
 import { PeerPoller } from '../../../../src/programs/agent/drive/peer.js';
-import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/peer-state.js';
+import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/transport.js';
 import { RespConnection } from '../../../../src/programs/agent/observe/link.js';
 import { serverQueries } from '../../../../src/programs/agent/observe/transport.js';
 import { FakeServer } from '../../redis/server.js';

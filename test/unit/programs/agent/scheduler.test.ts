@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { localServerDelay } from '../../../../src/programs/agent/drive/reconnect-delays.js';
+import { localServerDelay } from '../../../../src/programs/agent/drive/peers.js';
 import { Scheduler } from '../../../../src/programs/agent/drive/scheduler.js';
 
 const QUIET = { needs: { own: 1000, sentinels: 1000, confirmed: 250 }, again: 1000 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readIncarnation } from '../../../../src/programs/backup/catalog.js';
+import { readIncarnation } from '../../../../src/programs/backup/store.js';
 import { MemoryStore } from '../../../simulation/backups/bucket.js';
 
 const NAME = '2026-12-22T03-00-00Z-abcd';

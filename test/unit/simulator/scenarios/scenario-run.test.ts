@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Note } from '../../../../src/simulator/model/environment.js';
-import { line } from '../../../../src/simulator/random/timeline.js';
+import { line } from '../../../../src/simulator/random/run.js';
 import { parseAction } from '../../../../src/simulator/scenarios/actions.js';
 import { ScenarioRun } from '../../../../src/simulator/scenarios/scenario-run.js';
 import { shape, UNCONFIRMED } from './support.js';

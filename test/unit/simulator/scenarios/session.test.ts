@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../../../src/simulator/random/run.js';
-import { line } from '../../../../src/simulator/random/timeline.js';
+import { line, runSeed } from '../../../../src/simulator/random/run.js';
 import { rerun } from '../../../../src/simulator/scenarios/job.js';
 import { urlStateOfRun } from '../../../../src/simulator/scenarios/report.js';
 import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';

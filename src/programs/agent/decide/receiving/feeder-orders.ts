@@ -21,9 +21,8 @@ import {
   send,
   waitOrRefuse,
 } from './order-steps.js';
-import { save } from './phase.js';
+import { headOf, isAttached, isPastReceiving, type ReceivingState, save, unconfirmedMembers } from './phase.js';
 import { beginRestore, executeReplace, replacedKeys, whyNotReplaceLocal, withMissed } from './restore.js';
-import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
 import { asPromoting, executeWriterOrder, isWriterOrder } from './writer.js';
 
 /**

@@ -1,7 +1,7 @@
 import type { IncarnationRecord, ReceiveOrder } from '../../../../contract/receiving.js';
 import { event } from '../../common/events.js';
 import type { Order, PollNeeds, Step } from '../orders.js';
-import type { ReceivingState } from './state.js';
+import type { ReceivingState } from './phase.js';
 
 /** How long an order from the process that imports data waits for its preconditions before it is refused. */
 const PRECONDITION_TIMEOUT_MS = 2000;

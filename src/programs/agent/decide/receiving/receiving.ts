@@ -8,9 +8,16 @@ import { addressOf, peerReports, recentReports } from '../reports.js';
 import type { Round } from '../round.js';
 import { freshInfo, localServer, runningInfo } from '../views.js';
 import { decideFeederOrder } from './feeder-orders.js';
-import { decidePhase, expectsToReceive, save } from './phase.js';
+import {
+  decidePhase,
+  expectsToReceive,
+  isAttached,
+  isPromotionFinal,
+  type ReceivingState,
+  save,
+  WATCH_PEERS,
+} from './phase.js';
 import { decideRestore, withoutReplacedPeers } from './restore.js';
-import { isAttached, isPromotionFinal, type ReceivingState, WATCH_PEERS } from './state.js';
 import { asPromoting, decideWriter, mayChangeWriter, withoutOutdatedPeers } from './writer.js';
 
 /**

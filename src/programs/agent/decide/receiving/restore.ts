@@ -15,8 +15,7 @@ import { idle, type Step } from '../orders.js';
 import { recentReports } from '../reports.js';
 import { freshInfo, localServer } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
-import { save } from './phase.js';
-import { headOf, type ReceivingState, WATCH_PEERS } from './state.js';
+import { headOf, type ReceivingState, save, WATCH_PEERS } from './phase.js';
 
 /**
  * Executes or refuses the order that begins an in-place restore. Only the master or the head accepts it, if there is one.

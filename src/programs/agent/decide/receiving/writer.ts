@@ -12,8 +12,7 @@ import { idle, type Step } from '../orders.js';
 import { isWritable, peerReports } from '../reports.js';
 import { freshInfo, localServer, otherServers } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
-import { save } from './phase.js';
-import { isPastReceiving, type ReceivingState, WATCH_PEERS, withPromotionOf } from './state.js';
+import { isPastReceiving, type ReceivingState, save, WATCH_PEERS, withPromotionOf } from './phase.js';
 
 const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =

@@ -3,7 +3,7 @@ import type {
   PeerConnection,
   PeerConnectionEvents,
   RequestEnd,
-} from '../../../../../src/programs/agent/drive/peer-connection.js';
+} from '../../../../../src/programs/agent/drive/transport.js';
 import type { World } from './world.js';
 
 /** The connect timeout in milliseconds, the same as in a pod. */

@@ -1,7 +1,6 @@
 import type { MemberAddress, ObservedState, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
-import type { Driver } from '../../../../../src/programs/agent/drive/driver.js';
+import type { Driver, OrderResults } from '../../../../../src/programs/agent/drive/driver.js';
 import type { PeerPoller } from '../../../../../src/programs/agent/drive/peer.js';
-import type { OrderResults } from '../../../../../src/programs/agent/drive/results.js';
 import type { Query } from './connection.js';
 import { WorldHost } from './host.js';
 import { type SceneProps, World } from './world.js';

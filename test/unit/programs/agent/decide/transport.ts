@@ -1,10 +1,11 @@
 import type { MemberAddress } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { isEquivalentInfo, isEquivalentView } from '../../../../../src/programs/agent/decide/steady-state.js';
-import type { PeerConnectionEvents } from '../../../../../src/programs/agent/drive/peer-connection.js';
-import type { MutableSentinelState, MutableServerState } from '../../../../../src/programs/agent/drive/peer-state.js';
 import type {
   ConfirmationResult,
   ConnectionPurpose,
+  MutableSentinelState,
+  MutableServerState,
+  PeerConnectionEvents,
   Transport,
 } from '../../../../../src/programs/agent/drive/transport.js';
 import { type Query, WorldConnection } from './connection.js';

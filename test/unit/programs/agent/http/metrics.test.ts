@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { conditionsOf } from '../../../../../src/contract/conditions.js';
 import { Clock } from '../../../../../src/programs/agent/common/clock.js';
 import { event } from '../../../../../src/programs/agent/common/events.js';
-import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/metrics.js';
+import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/endpoints.js';
 import { DiskUsageGauge } from '../../../../../src/programs/agent/observe/monitors.js';
 import { Counters } from '../../../../../src/programs/agent/report/counters.js';
 import { temporary } from '../../../../support/agent/engine.js';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { IncarnationRecord } from '../../../../../../src/contract/receiving.js';
 import type { WriterRecord } from '../../../../../../src/contract/writer.js';
-import type { ReceivingState } from '../../../../../../src/programs/agent/decide/receiving/state.js';
+import type { ReceivingState } from '../../../../../../src/programs/agent/decide/receiving/phase.js';
 import {
   asPromoting,
   decideWriter,
