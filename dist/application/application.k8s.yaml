@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-87f5f854
-      ConfigMap/application-agent-56c2eb56
+      ConfigMap/application-agent-1b61e65b
+      ConfigMap/application-agent-7b698a25
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -916,9 +916,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-87f5f854
+                  name: application-agent-1b61e65b
               - configMap:
-                  name: application-agent-56c2eb56
+                  name: application-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288

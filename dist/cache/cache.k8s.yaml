@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-b3cd0354
+  name: cache-auth-03aed6ce
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -263,7 +263,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-3d152dde
+                  name: cache-auth-06be6ffc
 ---
 apiVersion: v1
 kind: Service
@@ -679,14 +679,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-87f5f854
-      ConfigMap/cache-agent-56c2eb56
-      ConfigMap/cache-auth-3d152dde
+      ConfigMap/cache-agent-1b61e65b
+      ConfigMap/cache-agent-7b698a25
+      ConfigMap/cache-auth-06be6ffc
       ConfigMap/cache-config-60f32488
-      ConfigMap/cache-verify-19f769a0
-      ConfigMap/cache-verify-792501c9
-      Job.batch/cache-auth-b3cd0354
-      Job.batch/cache-verify-dfc36728
+      ConfigMap/cache-verify-882c446b
+      ConfigMap/cache-verify-cc670c77
+      Job.batch/cache-auth-03aed6ce
+      Job.batch/cache-verify-6be7f375
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1055,9 +1055,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-87f5f854
+                  name: cache-agent-1b61e65b
               - configMap:
-                  name: cache-agent-56c2eb56
+                  name: cache-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288
@@ -1316,7 +1316,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-dfc36728
+  name: cache-verify-6be7f375
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1404,9 +1404,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-19f769a0
+                  name: cache-verify-882c446b
               - configMap:
-                  name: cache-verify-792501c9
+                  name: cache-verify-cc670c77
         - name: password
           secret:
             defaultMode: 288

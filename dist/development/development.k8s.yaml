@@ -566,12 +566,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-87f5f854
-      ConfigMap/development-agent-56c2eb56
+      ConfigMap/development-agent-1b61e65b
+      ConfigMap/development-agent-7b698a25
       ConfigMap/development-config-8d852b23
-      ConfigMap/development-verify-19f769a0
-      ConfigMap/development-verify-792501c9
-      Job.batch/development-verify-006de3f1
+      ConfigMap/development-verify-882c446b
+      ConfigMap/development-verify-cc670c77
+      Job.batch/development-verify-41f54af8
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -942,9 +942,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-87f5f854
+                  name: development-agent-1b61e65b
               - configMap:
-                  name: development-agent-56c2eb56
+                  name: development-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288
@@ -1186,7 +1186,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-006de3f1
+  name: development-verify-41f54af8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1274,9 +1274,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-19f769a0
+                  name: development-verify-882c446b
               - configMap:
-                  name: development-verify-792501c9
+                  name: development-verify-cc670c77
         - name: password
           secret:
             defaultMode: 288

@@ -12,525 +12,547 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-87f5f854
+  name: development-agent-1b61e65b
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program ee7750c2, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 6cb26acb, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var iy=require("node:fs");var gd=require("node:timers/promises"),Uo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,gd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Or(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Uo(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var Qo=require("node:timers/promises");var Ed=require("node:crypto"),Rd=require("node:fs"),Ir=require("node:path");var Sd=require("node:crypto"),re=require("node:fs"),se=require("node:fs/promises"),Mn=require("node:path"),Ho=require("node:zlib"),Pr=384;function Y(t,e){let n=`${t}\
-    .new`;(0,re.writeFileSync)(n,e,{mode:Pr}),(0,re.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,se.open)(n,"w",Pr);try{await(0,se.writeFile)(r,
-    e),await r.sync()}finally{await r.close()}await(0,se.rename)(n,t),await le((0,Mn.dirname)(t))}function ut(t){return`${JSON.stringify({...t,checksum:(0,Ho.crc32)(
+    "use strict";var Xh=require("node:fs");var fd=require("node:timers/promises"),Bo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,fd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Or(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Bo(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    a)throw l;i?.(l,c)}await d.wait(o)}}var zo=require("node:timers/promises");var Sd=require("node:crypto"),vd=require("node:fs"),Ir=require("node:path");var md=require("node:crypto"),ne=require("node:fs"),se=require("node:fs/promises"),An=require("node:path"),Wo=require("node:zlib"),Pr=384;function q(t,e){let n=`${t}\
+    .new`;(0,ne.writeFileSync)(n,e,{mode:Pr}),(0,ne.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,se.open)(n,"w",Pr);try{await(0,se.writeFile)(r,
+    e),await r.sync()}finally{await r.close()}await(0,se.rename)(n,t),await le((0,An.dirname)(t))}function ct(t){return`${JSON.stringify({...t,checksum:(0,Wo.crc32)(
     JSON.stringify(t))})}
-    `}function xn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Ho.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Vo(t,e){
-    for(let n of qo(t))await Q(n,ut(e))}function Go(t){let e=qo(t).filter(r=>(0,re.existsSync)(r)),n=e.map(r=>xn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function vd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,Mn.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
-    ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function wd(t){let e=Go(t);return!e||qo(
-    t).every(n=>M(n)===ut(e))?!1:(await Vo(t,e),!0)}function qo(t){return[t,`${t}.copy`]}async function Ce(t,e){e?await(await(0,se.open)(t,"a",Pr)).close():await(0,se.rm)(
-    t,{force:!0}),await le((0,Mn.dirname)(t))}async function le(t){let e=await(0,se.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,re.readFileSync)(
-    t,"utf8")}catch{return}}function ee(t){(0,re.rmSync)(t,{force:!0})}function Rt(t,e){(0,re.writeFileSync)(t,e,{mode:Pr})}function Tr(t,e){let n=`${t}.${(0,Sd.randomUUID)()}`;
-    Rt(n,e);try{return(0,re.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{ee(n)}}function On(t){let e=(0,re.statSync)(t,{throwIfNoEntry:!1});
-    return e?`${e.ino}:${e.mtimeMs}`:"-"}function Se(t){let e;try{e=(0,Rd.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    `}function Mn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Wo.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Uo(t,e){
+    for(let n of Vo(t))await Q(n,ct(e))}function Ho(t){let e=Vo(t).filter(r=>(0,ne.existsSync)(r)),n=e.map(r=>Mn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
+    "no copy is intact");return n}async function hd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,An.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
+    ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function yd(t){let e=Ho(t);return!e||Vo(
+    t).every(n=>M(n)===ct(e))?!1:(await Uo(t,e),!0)}function Vo(t){return[t,`${t}.copy`]}async function Le(t,e){e?await(await(0,se.open)(t,"a",Pr)).close():await(0,se.rm)(
+    t,{force:!0}),await le((0,An.dirname)(t))}async function le(t){let e=await(0,se.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,ne.readFileSync)(
+    t,"utf8")}catch{return}}function ee(t){(0,ne.rmSync)(t,{force:!0})}function Rt(t,e){(0,ne.writeFileSync)(t,e,{mode:Pr})}function Tr(t,e){let n=`${t}.${(0,md.randomUUID)()}`;
+    Rt(n,e);try{return(0,ne.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{ee(n)}}function xn(t){let e=(0,ne.statSync)(t,{throwIfNoEntry:!1});
+    return e?`${e.ino}:${e.mtimeMs}`:"-"}function Se(t){let e;try{e=(0,vd.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Ad="the Secret's password is missing. \
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var wd="the Secret's password is missing. \
     Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",ue=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Ir.join)(e,r),o=M(s);if(o)return new t(s,bd(o));
-    if(n.value!==void 0)return Tr(s,Yo([n.value])),new t(s,bd(M(s)??Yo([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
-    Y(this.path,Yo([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Yo([t,e=""]){return`${t}
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Ir.join)(e,r),o=M(s);if(o)return new t(s,gd(o));
+    if(n.value!==void 0)return Tr(s,Go([n.value])),new t(s,gd(M(s)??Go([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
+    q(this.path,Go([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Go([t,e=""]){return`${t}
     ${e}
-    `}function bd(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function Ye(t){return(0,Ed.createHash)("sha256").update(t).digest("hex")}var Yt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
-    path=(0,Ir.join)(e,"user-passwords"),this.stored=py(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
+    `}function gd(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function Ke(t){return(0,Sd.createHash)("sha256").update(t).digest("hex")}var Yt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
+    path=(0,Ir.join)(e,"user-passwords"),this.stored=ny(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
     users.map(r=>{let{value:s,missing:o,fault:i}=Se((0,Ir.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.
-    hashesOf(r),d=Ye(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(Y(this.path,JSON.stringify(
-    e)),this.stored=e),n}};function py(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Md={};function g(t,e=Md,n=""){return{name:t,fields:e,text:n}}function xd({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function B(t){return g("error",Md,t)}function Od(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var fy=3e4,my=32,hy=Od("agent",process.stderr);function pe(t){hy({event:t.name,...t.fields,message:xd(t)})}var kr=class{constructor(e,n=pe){this.now=e;this.emit=
+    hashesOf(r),d=Ke(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(q(this.path,JSON.stringify(
+    e)),this.stored=e),n}};function ny(t){try{return JSON.parse(t??"{}")}catch{return{}}}var bd={};function g(t,e=bd,n=""){return{name:t,fields:e,text:n}}function Ed({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function B(t){return g("error",bd,t)}function Rd(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var ry=3e4,sy=32,oy=Rd("agent",process.stderr);function pe(t){oy({event:t.name,...t.fields,message:Ed(t)})}var kr=class{constructor(e,n=pe){this.now=e;this.emit=
     n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
-    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<fy)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>my&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var At=require("node:crypto"),oe=require("node:fs"),Xo=require("node:net"),ze=require("node:path"),Fd=require("node:tls");var yy="/etc/redis-sentinel/auth",YA=`${yy}/password`,gy="/etc/redis-sentinel/sentinel-auth",KA=`${gy}/password`;var Ko="/etc/redis-sentinel/program",zA=`${Ko}/backup.cjs`,XA=`${Ko}/mover.cjs`,QA=`${Ko}/bridge.cjs`;var Pd="/data",Td="/run/redis-sentinel";var Id="certificate",Sy="/run/redis-sentinel-exporter",JA=`${Sy}/passwords.json`;var kd=require("node:fs"),_d=require("node:net"),Nd=require("node:path");function Ke(t){return t.replace(/\.$/,"")}function _r(t){try{let[e=[],n=[]]=(0,kd.readFileSync)(
-    zo(t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,_d.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function zo({runDir:t}){return(0,Nd.join)(t,"located")}function Nr(t,e){let n=(r,s)=>r.map((o,i)=>[Ke(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var K={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var vy=/^tls\.([0-9a-f]{16})$/,Kt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<ry)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
+    size>sy&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var At=require("node:crypto"),oe=require("node:fs"),Ko=require("node:net"),Xe=require("node:path"),Nd=require("node:tls");var iy="/etc/redis-sentinel/auth",eM=`${iy}/password`,ay="/etc/redis-sentinel/sentinel-auth",tM=`${ay}/password`;var qo="/etc/redis-sentinel/program",nM=`${qo}/backup.cjs`,rM=`${qo}/mover.cjs`,sM=`${qo}/bridge.cjs`;var Ad="/data",Md="/run/redis-sentinel";var xd="certificate",dy="/run/redis-sentinel-exporter",oM=`${dy}/passwords.json`;var Od=require("node:fs"),Pd=require("node:net"),Td=require("node:path");function ze(t){return t.replace(/\.$/,"")}function _r(t){try{let[e=[],n=[]]=(0,Od.readFileSync)(
+    Yo(t),"utf8").split(`
+    `).map(s=>s.split(" ").filter(o=>(0,Pd.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Yo({runDir:t}){return(0,Td.join)(t,"located")}function Nr(t,e){let n=(r,s)=>r.map((o,i)=>[ze(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    sentinels,e.sentinels)])}var K={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var cy=/^tls\.([0-9a-f]{16})$/,Kt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
     let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
-    e:r,i=(0,Xo.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
-    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,Fd.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
-    .new`;(0,oe.rmSync)(a,{recursive:!0,force:!0}),(0,oe.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,oe.writeFileSync)((0,ze.join)(
-    a,K[d]),c,{mode:384});try{(0,oe.renameSync)(a,i)}catch(d){if((0,oe.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return Y(
-    (0,ze.join)(this.settings.runDir,Id),(0,ze.basename)(i)),o}removeAllExcept(...e){for(let n of(0,oe.readdirSync)(this.settings.runDir)){let[,r]=vy.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,oe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ze.join)(this.settings.runDir,`tls.${e}`)}};function Cr(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function Lr(t,e){return ft(t)?{servers:t.servers.map(Ke),sentinels:t.sentinels.map(Ke)}:e}function pt(t,{clients:e}){return{host:Dr(t),asClient:e!==
-    "none",now:Date.now()}}function Dr({hasServer:t,servers:e,sentinels:n,ordinal:r}){return Ke((t?e:n)[r])}function ft({tls:t}){return t!==void 0&&t.transition?.stage!==
-    "accept"}var wy="Create the Secret, or add the missing key to it",by="1.3.6.1.5.5.7.3.1",Ey="1.3.6.1.5.5.7.3.2";function mt(t,e){let n={};for(let[i,a]of Object.
-    entries(K))try{n[i]=(0,oe.readFileSync)((0,ze.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,ze.join)(t,a)} cannot be read (${c}). M\
-    ake it readable for the pod's group`}:{missing:!0,fault:`${(0,ze.join)(t,a)} is missing. ${wy}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:Ry({cert:r,key:s,
-    ca:o},e)}}catch(i){return{fault:i.message}}}function Ry(t,{host:e,asClient:n,now:r}){let s=Cd(t.cert,K.cert),o=Cd(t.ca,K.ca),[i]=s;if(!i.checkPrivateKey(Ay(t.key)))
-    throw new Error(`${K.key} does not match the certificate in ${K.cert}. Use the key that the certificate was issued for`);let a=My(s,o);for(let c of a)xy(c,r);Oy(
-    i,e),Py(i,n);let d=(0,At.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
-    parse(c)))}}function Cd(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
+    e:r,i=(0,Ko.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
+    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,Nd.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
+    .new`;(0,oe.rmSync)(a,{recursive:!0,force:!0}),(0,oe.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,oe.writeFileSync)((0,Xe.join)(
+    a,K[d]),c,{mode:384});try{(0,oe.renameSync)(a,i)}catch(d){if((0,oe.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return q(
+    (0,Xe.join)(this.settings.runDir,xd),(0,Xe.basename)(i)),o}removeAllExcept(...e){for(let n of(0,oe.readdirSync)(this.settings.runDir)){let[,r]=cy.exec(n)??[];r!==
+    void 0&&!e.includes(r)&&(0,oe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Xe.join)(this.settings.runDir,`tls.${e}`)}};function Cr(t){return/\/tls\.([0-9a-f]{16})\//.
+    exec(t)?.[1]}function Lr(t,e){return ut(t)?{servers:t.servers.map(ze),sentinels:t.sentinels.map(ze)}:e}function lt(t,{clients:e}){return{host:Dr(t),asClient:e!==
+    "none",now:Date.now()}}function Dr({hasServer:t,servers:e,sentinels:n,ordinal:r}){return ze((t?e:n)[r])}function ut({tls:t}){return t!==void 0&&t.transition?.stage!==
+    "accept"}var ly="Create the Secret, or add the missing key to it",uy="1.3.6.1.5.5.7.3.1",py="1.3.6.1.5.5.7.3.2";function pt(t,e){let n={};for(let[i,a]of Object.
+    entries(K))try{n[i]=(0,oe.readFileSync)((0,Xe.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Xe.join)(t,a)} cannot be read (${c}). M\
+    ake it readable for the pod's group`}:{missing:!0,fault:`${(0,Xe.join)(t,a)} is missing. ${ly}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:fy({cert:r,key:s,
+    ca:o},e)}}catch(i){return{fault:i.message}}}function fy(t,{host:e,asClient:n,now:r}){let s=Id(t.cert,K.cert),o=Id(t.ca,K.ca),[i]=s;if(!i.checkPrivateKey(my(t.key)))
+    throw new Error(`${K.key} does not match the certificate in ${K.cert}. Use the key that the certificate was issued for`);let a=hy(s,o);for(let c of a)yy(c,r);gy(
+    i,e),Sy(i,n);let d=(0,At.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    parse(c)))}}function Id(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
     o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new At.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function Ay(t){if(t.includes("ENCRYPTED"))throw new Error(`${K.key} has a passphrase. Store the key unencrypted`);try{return(0,At.createPrivateKey)(
-    t)}catch{throw new Error(`${K.key} contains no PEM private key`)}}function My(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Ld(d,o));
-    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&Ld(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
-    `no CA in ${K.ca} has signed the certificate in ${K.cert}, whose issuer is ${Bd(r)}. Add the root CA to ${K.ca}, and append any intermediate CAs to the certific\
-    ate`)}function Ld(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function xy({validFrom:t,validTo:e,subject:n},r){let s=`the certificat\
-    e ${Bd(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${Dd(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${Dd(t)}. Wait\
-    , or correct the node's clock`)}function $d({cert:t},e){return jd(new At.X509Certificate(t),e)}function jd(t,e){return((0,Xo.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function Oy(t,e){if(jd(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
-    not include this pod's host name ${e}. Its names are ${r}`)}function Py({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(by))throw new Error("the \
-    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(Ey))throw new Error("the certificate is not valid for a cli\
+     damaged`)}})}function my(t){if(t.includes("ENCRYPTED"))throw new Error(`${K.key} has a passphrase. Store the key unencrypted`);try{return(0,At.createPrivateKey)(
+    t)}catch{throw new Error(`${K.key} contains no PEM private key`)}}function hy(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>kd(d,o));
+    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&kd(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
+    `no CA in ${K.ca} has signed the certificate in ${K.cert}, whose issuer is ${Dd(r)}. Add the root CA to ${K.ca}, and append any intermediate CAs to the certific\
+    ate`)}function kd(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function yy({validFrom:t,validTo:e,subject:n},r){let s=`the certificat\
+    e ${Dd(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${_d(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${_d(t)}. Wait\
+    , or correct the node's clock`)}function Cd({cert:t},e){return Ld(new At.X509Certificate(t),e)}function Ld(t,e){return((0,Ko.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    e))!==void 0}function gy(t,e){if(Ld(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    not include this pod's host name ${e}. Its names are ${r}`)}function Sy({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(uy))throw new Error("the \
+    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(py))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
-    function Dd(t){return new Date(t).toISOString().replace(".000Z","Z")}function Bd(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function Fr({tls:t,bind:e,local:n}){return t?.transition?n:e}function $r({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Pn(t,e,n){
-    if(!e)return(l,u)=>({host:l,port:u});let r=Nr(t,n),s=e.resolver(Dr(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=ft(t)?s:i,
-    {local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Wd=500;async function Ud(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Jo(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function Jo(t,e,n,r){
-    if(e===void 0)return ue.none();for(;;){let s=Se(e),o=ue.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",Ad):r.set("agent",`password: ${s.fault}`,
-    "error"),await(0,Qo.setTimeout)(Wd)}}async function Hd(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=mt(n.dir,pt(t,n));if(o)
-    return t.exporter!==void 0&&ft(t)&&!$d(o,s)&&pe(B(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Kt({tls:n,runDir:r,
-    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Qo.setTimeout)(Wd)}}var Jm=require("node:crypto"),Po=require("node:fs"),Xa=require("node:path");var Vd={downAfter:zt("DOWN_AFTER_MS",1,100),failoverTimeout:zt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Ty("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:zt("\
+    function _d(t){return new Date(t).toISOString().replace(".000Z","Z")}function Dd(t){return`'${(t??"").split(`
+    `).join(", ")}'`}function Fr({tls:t,bind:e,local:n}){return t?.transition?n:e}function $r({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function On(t,e,n){
+    if(!e)return(l,u)=>({host:l,port:u});let r=Nr(t,n),s=e.resolver(Dr(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=ut(t)?s:i,
+    {local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Fd=500;async function $d(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Xo(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function Xo(t,e,n,r){
+    if(e===void 0)return ue.none();for(;;){let s=Se(e),o=ue.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",wd):r.set("agent",`password: ${s.fault}`,
+    "error"),await(0,zo.setTimeout)(Fd)}}async function jd(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=pt(n.dir,lt(t,n));if(o)
+    return t.exporter!==void 0&&ut(t)&&!Cd(o,s)&&pe(B(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Kt({tls:n,runDir:r,
+    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,zo.setTimeout)(Fd)}}var Gm=require("node:crypto"),xo=require("node:fs"),za=require("node:path");var Bd={downAfter:zt("DOWN_AFTER_MS",1,100),failoverTimeout:zt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:vy("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:zt("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:zt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:zt("MAX_LAG",1e3),strict:jr("FENCE"),holdsReplies:jr("HOLDS_REPLIES"),syncsWrites:jr("SYNCS_WRITES"),detectNodeLoss:jr("DETECT_NODE_LOSS"),grace:zt("GRAC\
     E",1e3,1)};function zt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function jr(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function Ty(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Gd=Object.keys(Vd);function qd(t){return Object.fromEntries(Gd.map(e=>[e,Vd[e].read(t)]))}function Yd(t){return Object.fromEntries(Gd.map(e=>[e,t[e]]))}function Xt({detectNodeLoss:t,
+    oneOf(t,["yes","no"])==="yes"}}function vy(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Wd=Object.keys(Bd);function Ud(t){return Object.fromEntries(Wd.map(e=>[e,Bd[e].read(t)]))}function Hd(t){return Object.fromEntries(Wd.map(e=>[e,t[e]]))}function Xt({detectNodeLoss:t,
     holdsReplies:e}){return t&&!e}function Ae(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Qt(t){
     let e=Ae(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repl\
     ica":"master",loading:e.get("loading")==="1",offset:fe(e,r?"slave_repl_offset":"master_repl_offset",0),priority:fe(e,"slave_priority",-1),master:e.get("master_h\
-    ost")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?Zo(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Zo(e,"master_link_down_since_s\
-    econds"):0,replicas:Iy(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
+    ost")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?Qo(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Qo(e,"master_link_down_since_s\
+    econds"):0,replicas:wy(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
     streamOffset:o?fe(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?fe(e,"repl_backlog_first_byte_offset",0):void 0,changes:fe(
     e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function Br(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
-    reduce((e,[,n])=>e+Number(n),0)}function Iy(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=ei(r);e.push({host:s.get("ip")??"",port:fe(s,"\
-    port",0),state:s.get("state")??"",offset:fe(s,"offset",0),lagMs:Zo(s,"lag")})}return e}function ei(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function fe(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Zo(t,e){let n=fe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function ti(t){let e=new Map;for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Kd(t){
-    return[...ti(t).values()].reduce((e,n)=>e+n,0)}function zd(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}function J(t){return Array.isArray(t)}function Xd(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Le(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}function De(t){let e=ht(t),n=r=>Number(e.get(r)??-1);return{master:ni(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
-    replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply")}}function Wr(t){
-    return J(t)?t.map(e=>ni(ht(e))):[]}function Jt(t){return(J(t)?t.map(ht):[]).map(n=>({...ni(n),priority:Number(n.get("slave-priority")??-1),linkUp:n.get("master-\
-    link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Ur(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<
-    65536?{host:t[0],port:e}:void 0}function ht(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ni(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function Qd(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Jd(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=ky(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
+    reduce((e,[,n])=>e+Number(n),0)}function wy(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Jo(r);e.push({host:s.get("ip")??"",port:fe(s,"\
+    port",0),state:s.get("state")??"",offset:fe(s,"offset",0),lagMs:Qo(s,"lag")})}return e}function Jo(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function fe(t,e,n){
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Qo(t,e){let n=fe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Zo(t){let e=new Map;for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Vd(t){
+    return[...Zo(t).values()].reduce((e,n)=>e+n,0)}function Gd(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}function qd(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
+
+    `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
+    `,r,"latin1"),r+=typeof o=="string"?n.write(o,r):o.copy(n,r),r+=n.write(`\r
+    `,r,"latin1")}return n.subarray(0,r)}function Yd(t){return`*${t.length}\r
+    ${t.map(e=>`$${Buffer.byteLength(e)}\r
+    ${e}\r
+    `).join("")}`}var zd=require("node:net"),Xd=require("node:tls");function Qd(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
+    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function Jd({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Zd({user:t,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function ec(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var by=1e4,
+    Kd=Buffer.allocUnsafe(64*1024);function tc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:Kd,callback:a=>(r?.(Kd.subarray(0,a)),!0)},noDelay:!0,
+    keepAlive:!0,keepAliveInitialDelay:by};return n?(0,Xd.connect)({...i,...n}):(0,zd.connect)(i)}var Ey=["ECONNRESET","ECONNABORTED","EPIPE"],Ry=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],Ay=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function nc(t,e){if(t instanceof AggregateError)return My(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    Ey.includes(n)?{kind:"refused",message:r}:Ay.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function My(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!Ry.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}function J(t){return Array.isArray(t)}function rc(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Me(t){return t.kind!=="silent"?t.message:t.message??`n\
+    o reply within ${Math.round(t.afterMs)} ms`}var ei={replyBytes:67108864,lineBytes:65536,depth:16},ie=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},sc=32,xy=64*1024,Oy={"+":t=>t,"-":t=>({
+    error:t}),":":Iy,"(":t=>t,",":ky,"#":t=>t==="t"?1:0,_:()=>null},Py=["$","!","="],Ty={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},oc=13,ic=10,Wr=class{constructor(e,n=ei,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
+    ic,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ie(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==oc)throw new ie("a line does not end in CR LF");let d=String.
+    fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==oc||a[d+s+1]!==ic)throw new ie("a bulk\
+     string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
+    4):c),o}parseLine(e,n){let r=Oy[e]?.(n),s=Ty[e];if(r!==void 0)this.add(r);else if(Py.includes(e))this.startBulk(e,ac(n));else if(s)this.startList(s.kind,s.per*ac(
+    n));else throw new ie(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
+    if(3*n>this.limits.replyBytes)throw new ie(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new ie(`lists nested more than ${this.limits.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new ie("a push message inside a reply");n<0?this.add(null):(this.count(sc),this.open.push({kind:e,items:[],
+    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(sc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
+    open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
+    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new ie(`a rep\
+    ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>xy&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Iy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ie(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function ky(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function ac(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ie(
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Pn=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
+    timeout=setTimeout(n,Math.min(e,this.ms))}};function ti(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var dc=["subscribe","psubscribe","ssubscribe"],_y=["message","pmessage","smessage"],Ny=["CLIENT","REPLY","SKIP"],Cy=1e3,Ly=1e4,ft=class t{constructor(e,n){this.
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Wr((r,s)=>this.receive(
+    r,s),n.limits,n.encoding),this.socket=tc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(nc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
+    refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
+    now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
+    e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
+    replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Ly)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(Ny,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Cy}=this.endpoint,r=Zd(this.endpoint);this.connectTimer=new Pn(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&ec(s.message);s.kind==="reply"||o?
+    this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
+    options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
+    let s=performance.now(),o=dc.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>ni(i,{kind:"silent",
+    afterMs:performance.now()-s});i.timer=new Pn(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Dy)?e.map(Yd).join(""):qd(e)),this.
+    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof ie))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
+    ended)return;let r=J(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&dc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(J(e)&&(n||this.subscribed&&_y.includes(String(r)))){this.options.onPush?.(e);return}let o=Fy(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?ni(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))ni(n,e);this.settleReady(e),this.
+    settleClosed(e)}}};async function De(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=ft.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
+    close(),i}function Dy(t){return t.every(e=>typeof e=="string")}function ni(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Fy(t){
+    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:rc(t.error),message:t.error}}function Fe(t){let e=mt(t),n=r=>Number(e.get(r)??-1);return{master:ri(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply")}}function Ur(t){
+    return J(t)?t.map(e=>ri(mt(e))):[]}function Jt(t){return(J(t)?t.map(mt):[]).map(n=>({...ri(n),priority:Number(n.get("slave-priority")??-1),linkUp:n.get("master-\
+    link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Hr(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<
+    65536?{host:t[0],port:e}:void 0}function mt(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ri(t){return{id:t.get("runid")??"",host:t.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function cc(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function lc(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=$y(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
     void 0&&n-d>=1e4||c&&(s?.isOutdated||s?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
-    memory:{outdatedSince:d,restartedAt:a}}}function ky({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
-    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Zd=require("node:dns/promises"),Xe=require("node:fs"),Hr=require("node:net"),yt=require("node:path"),ri=require("node:timers/promises");var _y="hosts",Ny=500;async function ec(t){let{settings:e,resolve:n=nc,everyMs:r=Ny}=t,s=_r(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,ri.setTimeout)(r);await Promise.race([Promise.
+    memory:{outdatedSince:d,restartedAt:a}}}function $y({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
+    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var uc=require("node:dns/promises"),Qe=require("node:fs"),Vr=require("node:net"),ht=require("node:path"),si=require("node:timers/promises");var jy="hosts",By=500;async function pc(t){let{settings:e,resolve:n=mc,everyMs:r=By}=t,s=_r(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,si.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return tc(e,
-    l),l}function tc(t,{servers:e,sentinels:n}){Y(zo(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return fc(e,
+    l),l}function fc(t,{servers:e,sentinels:n}){q(Yo(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function nc(t){return(0,Hr.isIP)(t)!==0?t:(await(0,Zd.lookup)(t)).address}function rc(t,e){let n=[...Nr(t,e)].filter(([s])=>(0,Hr.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,yt.join)(t.runDir,_y);(0,Xe.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Xe.rmdirSync)(r),(0,Xe.writeFileSync)(r,`${["127.0.0.1 lo\
+    `)}async function mc(t){return(0,Vr.isIP)(t)!==0?t:(await(0,uc.lookup)(t)).address}function hc(t,e){let n=[...Nr(t,e)].filter(([s])=>(0,Vr.isIP)(s)===0).map(([s,
+    o])=>`${o} ${s}`),r=(0,ht.join)(t.runDir,jy);(0,Qe.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Qe.rmdirSync)(r),(0,Qe.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var Cy=5e3,si="former-addresses.json",oi="sentinel.outdated";function Vr(t){return JSON.parse(M((0,yt.join)(t,si))??"{}")}function sc(t){return(0,Xe.existsSync)(
-    (0,yt.join)(t,si))}function oc(t){return(0,Xe.existsSync)((0,yt.join)(t,oi))}function ic(t){ee((0,yt.join)(t,oi))}async function ac(t,e){let{settings:n,resolve:r=nc,
-    everyMs:s=Cy}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Vr(n.runDir)),c;for(;;){
-    await(0,ri.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Qd({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return Ly(n,a,u.adopt),u.adopt}}function Ly(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Vr(r)),...o].filter(([c])=>!Object.values(s).includes(c));Y((0,yt.join)(r,si),JSON.stringify(Object.fromEntries(a))),Rt((0,yt.join)(r,oi),"");let d=c=>c.
-    map(l=>s[l]);tc(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var dc={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function cc(t,e,n,r={}){let s=new Map,o=new Map;
-    for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){let l=Ke(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(
-    ([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Ke(d))??a);return{isFormer:a=>i.has(a),canonical:a=>s.get(Ke(a))??a,like:(a,d)=>a!==void 0&&(0,Hr.isIP)(a)===0?
-    o.get(d)??d:d}}function Fe(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var H=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return Fe(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Dy=1e3,Gr=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new H(Dy);memory={};isRunning=!1;tick(e){return this.
+    `,{mode:420})}var Wy=5e3,oi="former-addresses.json",ii="sentinel.outdated";function Gr(t){return JSON.parse(M((0,ht.join)(t,oi))??"{}")}function yc(t){return(0,Qe.existsSync)(
+    (0,ht.join)(t,oi))}function gc(t){return(0,Qe.existsSync)((0,ht.join)(t,ii))}function Sc(t){ee((0,ht.join)(t,ii))}async function vc(t,e){let{settings:n,resolve:r=mc,
+    everyMs:s=Wy}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Gr(n.runDir)),c;for(;;){
+    await(0,si.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=cc({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=u.pending,!!u.adopt)return Uy(n,a,u.adopt),u.adopt}}function Uy(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(Gr(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,ht.join)(r,oi),JSON.stringify(Object.fromEntries(a))),Rt((0,ht.join)(r,ii),"");let d=c=>c.
+    map(l=>s[l]);fc(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var wc={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function bc(t,e,n,r={}){let s=new Map,o=new Map;
+    for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){let l=ze(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(
+    ([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(ze(d))??a);return{isFormer:a=>i.has(a),canonical:a=>s.get(ze(a))??a,like:(a,d)=>a!==void 0&&(0,Vr.isIP)(a)===0?
+    o.get(d)??d:d}}function $e(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var H=class{constructor(e){this.period=e}period;doneAt=Number.
+    NEGATIVE_INFINITY;get due(){return $e(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Hy=1e3,qr=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new H(Hy);memory={};isRunning=!1;tick(e){return this.
     schedule.startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,
     clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await o?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let{usage:i,
-    master:a}=await this.observe(),{orders:d,memory:c}=Jd(i,this.memory,r.now());this.memory=c;for(let l of d)s(g("address-repair",{order:l,master:a})),l==="restart\
+    master:a}=await this.observe(),{orders:d,memory:c}=lc(i,this.memory,r.now());this.memory=c;for(let l of d)s(g("address-repair",{order:l,master:a})),l==="restart\
     -sentinel"?this.hooks.restartSentinel():l==="reconnect-to-master"?await o?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{
     plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.
     observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==
     void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.
     map(r).includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;
     if(!n.hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await s?.replyTo(["SENTINEL","MASTER",e.masterName]),i=await s?.replyTo(["SENTINEL","R\
-    EPLICAS",e.masterName]);if(o===void 0||i===void 0)return;let{host:a}=De(o).master;return{master:r.canonical(a),isOutdated:oc(e.runDir)||r.isFormer(a),listsFormerReplica:Jt(
+    EPLICAS",e.masterName]);if(o===void 0||i===void 0)return;let{host:a}=Fe(o).master;return{master:r.canonical(a),isOutdated:gc(e.runDir)||r.isFormer(a),listsFormerReplica:Jt(
     i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?
-    Qt(n):void 0}};var ki=require("node:net"),Ol=require("node:path");function lc(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
-
-    `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
-    `,r,"latin1"),r+=typeof o=="string"?n.write(o,r):o.copy(n,r),r+=n.write(`\r
-    `,r,"latin1")}return n.subarray(0,r)}function uc(t){return`*${t.length}\r
-    ${t.map(e=>`$${Buffer.byteLength(e)}\r
-    ${e}\r
-    `).join("")}`}var fc=require("node:net"),mc=require("node:tls");function hc({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function yc(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var Fy=1e4,pc=Buffer.allocUnsafe(64*1024);function gc({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:pc,callback:a=>(r?.(pc.subarray(0,
-    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Fy};return n?(0,mc.connect)({...i,...n}):(0,fc.connect)(i)}var $y=["ECONNRESET","ECONNABORTED","EPIPE"],jy=[
-    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],By=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Sc(t,e){if(t instanceof AggregateError)return Wy(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    $y.includes(n)?{kind:"refused",message:r}:By.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Wy(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!jy.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var ii={replyBytes:67108864,lineBytes:65536,depth:16},ie=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},vc=32,Uy=64*1024,Hy={"+":t=>t,"-":t=>({
-    error:t}),":":qy,"(":t=>t,",":Yy,"#":t=>t==="t"?1:0,_:()=>null},Vy=["$","!","="],Gy={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},wc=13,bc=10,qr=class{constructor(e,n=ii,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
-    allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    bc,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ie(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==wc)throw new ie("a line does not end in CR LF");let d=String.
-    fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==wc||a[d+s+1]!==bc)throw new ie("a bulk\
-     string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=Hy[e]?.(n),s=Gy[e];if(r!==void 0)this.add(r);else if(Vy.includes(e))this.startBulk(e,Ec(n));else if(s)this.startList(s.kind,s.per*Ec(
-    n));else throw new ie(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
-    if(3*n>this.limits.replyBytes)throw new ie(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new ie(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new ie("a push message inside a reply");n<0?this.add(null):(this.count(vc),this.open.push({kind:e,items:[],
-    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(vc),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
-    open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
-    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new ie(`a rep\
-    ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Uy&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function qy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ie(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Yy(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Ec(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ie(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Tn=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
-    this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};function ai(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var Rc=["subscribe","psubscribe","ssubscribe"],Ky=["message","pmessage","smessage"],zy=["CLIENT","REPLY","SKIP"],Xy=1e3,Qy=1e4,Mt=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new qr((r,s)=>this.receive(
-    r,s),n.limits,n.encoding),this.socket=gc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Sc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
-    refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
-    now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
-    e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
-    replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Qy)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(zy,r),new Promise(i=>this.enqueue(e,i,n))}close(){
-    this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Xy}=this.endpoint,r=hc(this.endpoint);this.connectTimer=new Tn(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&yc(s.message);s.kind==="reply"||o?
-    this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
-    options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=Rc.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>di(i,{kind:"silent",
-    afterMs:performance.now()-s});i.timer=new Tn(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Jy)?e.map(uc).join(""):lc(e)),this.
-    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof ie))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
-    ended)return;let r=J(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Rc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(J(e)&&(n||this.subscribed&&Ky.includes(String(r)))){this.options.onPush?.(e);return}let o=Zy(e);s&&2*++this.replied>=this.pending.length&&(this.
-    pending.splice(0,this.replied),this.replied=0),s?di(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
-    mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
-    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))di(n,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function Qe(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Mt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function Jy(t){return t.every(e=>typeof e=="string")}function di(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Zy(t){
-    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:Xd(t.error),message:t.error}}function Ac(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Yr=1,ci="in use";function Mc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function Kr(t){return Ac(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Yr)}var Oc=5e3,xc=1e4,eg=3e4,tg=6e4;function Pc(){return{polledAt:Number.NEGATIVE_INFINITY}}function Tc(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
-    announcesAddresses)return{memory:e,orders:[],why:ci};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
+    Qt(n):void 0}};var Pi=require("node:net"),Cl=require("node:path");function Ec(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Yr=1,ai="in use";function Rc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function Kr(t){return Ec(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Yr)}var Mc=5e3,Ac=1e4,Vy=3e4,Gy=6e4;function xc(){return{polledAt:Number.NEGATIVE_INFINITY}}function Oc(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
+    announcesAddresses)return{memory:e,orders:[],why:ai};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
     ...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.
-    own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[g("certificate-in-use",{id:n})],why:ci}:{memory:o,orders:i,
+    own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[g("certificate-in-use",{id:n})],why:ai}:{memory:o,orders:i,
     log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which certificate the local Sentinel\
-     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<tg)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=ng(t,t.own);if(p!==void 0)return{memory:{
-    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?xc*(1+t.own):xc,v=t.sentinels.every((E,w)=>w===t.own||Ic(E))?m:eg;if(r-f<v)return{memory:{
+     uses"};let{killedAt:u}=e;if(u!==void 0&&s-u<Gy)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let p=qy(t,t.own);if(p!==void 0)return{memory:{
+    ...o,turnSince:void 0},orders:i,log:a,why:p};let f=e.turnSince??r,m=c.id===n?Ac*(1+t.own):Ac,v=t.sentinels.every((E,w)=>w===t.own||Pc(E))?m:Vy;if(r-f<v)return{memory:{
     ...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,
-    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[g("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function ng({sentinels:t,current:e},n){
-    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Ic(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
-    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function Ic({healthy:t,
-    untrusted:e}){return t||e===!0}var zr=class{constructor(e,n=Tc){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Pc();schedule=new H(Oc);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    killedAt:s},orders:[{do:"end-sentinel"},...i],log:[g("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is restarting"}}function qy({sentinels:t,current:e},n){
+    let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Pc(a)&&!s(d));if(o&&r)return`waiting until ${o.address} replies and reports no member as do\
+    wn`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.address} to restart first`}function Pc({healthy:t,
+    untrusted:e}){return t||e===!0}var zr=class{constructor(e,n=Oc){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=xc();schedule=new H(Mc);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
     n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
     sentinels:o,own:a,announcesAddresses:d},{memory:u,orders:p,log:f=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let y of f)n.log(y);for(let y of p)
     this.execute(y)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var rg=1e3,sg=1e3,ve={...ii,replyBytes:6*1024*1024},me=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
-    readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=sg){return new Promise(r=>this.
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Yy=1e3,Ky=1e3,ve={...ei,replyBytes:6*1024*1024},me=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=Ky){return new Promise(r=>this.
     ask(e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(
     s,n)))).every(({kind:s})=>s==="reply")}abort(){let{session:e}=this;e&&(e.isAborted=!0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{
     session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).then(d=>{if(d.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||
     this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){
-    let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=Mt.open({...s(e,n),user:r.
-    user,password:a,connectTimeoutMs:rg},{setup:typeof o=="function"?o():o,limits:ve,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
+    let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=ft.open({...s(e,n),user:r.
+    user,password:a,connectTimeoutMs:Yy},{setup:typeof o=="function"?o():o,limits:ve,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
     c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),
-    c}end(e){this.session===e&&(this.session=void 0)}},In=class{link;constructor(e,n){this.link=new me({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&
+    c}end(e){this.session===e&&(this.session=void 0)}},Tn=class{link;constructor(e,n){this.link=new me({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&
     n.onLost()}})}get connectedSince(){return this.link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(
-    og(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function og(t,e){
+    zy(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function zy(t,e){
     switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BU\
-    SY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var Ml=require("node:path");var xt="redis-sentinel:agent:mark",kc="agent:confirm",kn="agent:lease";var mi=require("node:fs"),hi=require("node:path");var _c=require("node:crypto"),Ot=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Nc="backup";function Me(t,e){return(0,_c.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var Cc="cdk8s-redis-sentinel:";var Lc=require("node:crypto");var ui=1;function Dc(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
-    `bind ${r}`,...Bc("redis",s,l),`dir ${he(o)}`,`pidfile ${he(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser\
-     ${c.user}`],...c.password===void 0?[]:[`masterauth ${he(c.password)}`],"replica-priority 0",`replicaof ${a} ${ui}`].join(`
+    SY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var _l=require("node:path");var Mt="redis-sentinel:agent:mark",Tc="agent:confirm",In="agent:lease";var _n=require("node:fs"),qc=require("node:http"),pi=require("node:path");var Ic=require("node:crypto"),xt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],kc="backup";function xe(t,e){return(0,Ic.createHmac)(
+    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var _c="cdk8s-redis-sentinel:";var Cc=require("node:events"),Qr=require("node:http");function Nc(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var Xy=128,Xr=5e3,Qy=15e3,Jy=8192,Zy=/^(::ffff:)?127\.|^::1$/;async function Lc(t){let e={maxHeaderSize:Jy,connectionsCheckingInterval:2*Xr},n=(0,Qr.createServer)(
+    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await eg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&tg(s,a)});return Nc(n,Xy,r=>r.
+    timeout===0),n.headersTimeout=Xr,n.requestTimeout=Xr,n.timeout=Xr,await(0,Cc.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function eg({
+    get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(Qy),e[r.path]?.(r);if(s==="POST"&&n)
+    return Zy.test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method n\
+    ot allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function tg(t,{status:e,
+    body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
+    `)?n:`${n}
+    `)}function Jr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Dc(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function Zr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function kn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}async function ng(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
+    s)}return Buffer.concat(n).toString()}async function Fc(t){return ng(await kn((0,Qr.request)(t)))}var $c=require("node:crypto");var ci=1;function jc(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    `bind ${r}`,...Hc("redis",s,l),`dir ${he(o)}`,`pidfile ${he(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser\
+     ${c.user}`],...c.password===void 0?[]:[`masterauth ${he(c.password)}`],"replica-priority 0",`replicaof ${a} ${ci}`].join(`
     `)}
-    `}function Fc(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Bc("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${he(t.dir)}`,
+    `}function Bc(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Hc("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${he(t.dir)}`,
     ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${he(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
     []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${he(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
     lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function $c(...t){return(0,Lc.createHash)("sha1").update(t.join("/")).digest("hex")}function Xr(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
+    `}function Wc(...t){return(0,$c.createHash)("sha1").update(t.join("/")).digest("hex")}function es(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
     "").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=li(a[0]):i==="config-epoch"&&a[0]===
-    e?r.configEpoch=li(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=li(a[1])))}return{master:n,...r}}function li(t){return t!==void 0&&/^\d{1,15}$/.test(t)?Number(
-    t):0}function jc({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];
-    let s=`requirepass ${he(t)}`;return e!==void 0?[s,r(he(`>${t}`),he(`>${e}`))]:n.length===0?[s]:[s,r(he(`>${t}`))]}var ig={none:"no",optional:"optional",required:"\
-    yes"};function Bc(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-port ${r?.tls??e}`,...Object.entries(pi(n.dir)).map(
-    ([s,o])=>`${s} ${he(o)}`),`tls-auth-clients ${ig[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?"no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}
-    function pi(t){return{"tls-cert-file":`${t}/${K.cert}`,"tls-key-file":`${t}/${K.key}`,"tls-ca-cert-file":`${t}/${K.ca}`}}function he(t){return`"${t.replace(/[\\"]/g,
-    "\\$&")}"`}var Uc={server:"users.acl",sentinel:"sentinel-users.acl"};function F({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Me(
-    n,e)}}function yi(t,e){return{user:F(t,"agent","").user,get used(){return F(t,"agent",e.used).password},get accepted(){return F(t,"agent",e.accepted).password}}}
-    var Qr=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
-    this.userLines(e).map(s=>[s,...r].join(" ")):[...jc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
-    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Vc(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
-    e)){let o=fi(r)?void 0:this.hashesOf(r,s);o&&n.push(Wc(r,o))}return n}userPasswordCommand(e){return Wc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.
-    test(n))return;if(fi(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Ot.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Ye(
-    o?Me(i,e):i))}templates(e){return Hc((0,mi.readFileSync)((0,hi.join)(this.settings.configDir,Uc[e]),"utf8"))}};function $e({configDir:t}){let e=(0,mi.readFileSync)(
-    (0,hi.join)(t,Uc.server),"utf8");return Hc(e).flatMap(({name:n})=>fi(n)?n:[])}function fi(t){return t!=="default"&&!Ot.includes(t)}function Hc(t){return t.split(
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=di(a[0]):i==="config-epoch"&&a[0]===
+    e?r.configEpoch=di(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=di(a[1])))}return{master:n,...r}}function di(t){return t!==void 0&&/^\d{1,15}$/.test(t)?Number(
+    t):0}function Uc({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];
+    let s=`requirepass ${he(t)}`;return e!==void 0?[s,r(he(`>${t}`),he(`>${e}`))]:n.length===0?[s]:[s,r(he(`>${t}`))]}var rg={none:"no",optional:"optional",required:"\
+    yes"};function Hc(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-port ${r?.tls??e}`,...Object.entries(li(n.dir)).map(
+    ([s,o])=>`${s} ${he(o)}`),`tls-auth-clients ${rg[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?"no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}
+    function li(t){return{"tls-cert-file":`${t}/${K.cert}`,"tls-key-file":`${t}/${K.key}`,"tls-ca-cert-file":`${t}/${K.ca}`}}function he(t){return`"${t.replace(/[\\"]/g,
+    "\\$&")}"`}var Yc={server:"users.acl",sentinel:"sentinel-users.acl"};function j({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:xe(
+    n,e)}}function fi(t,e){return{user:j(t,"agent","").user,get used(){return j(t,"agent",e.used).password},get accepted(){return j(t,"agent",e.accepted).password}}}
+    var ts=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
+    this.userLines(e).map(s=>[s,...r].join(" ")):[...Uc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
+    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${zc(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
+    e)){let o=ui(r)?void 0:this.hashesOf(r,s);o&&n.push(Vc(r,o))}return n}userPasswordCommand(e){return Vc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.
+    test(n))return;if(ui(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=xt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Ke(
+    o?xe(i,e):i))}templates(e){return Kc((0,_n.readFileSync)((0,pi.join)(this.settings.configDir,Yc[e]),"utf8"))}};function je({configDir:t}){let e=(0,_n.readFileSync)(
+    (0,pi.join)(t,Yc.server),"utf8");return Kc(e).flatMap(({name:n})=>ui(n)?n:[])}function ui(t){return t!=="default"&&!xt.includes(t)}function Kc(t){return t.split(
     `
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function Vc(t){return t.length===0?"off":["on",
-    ...t.map(e=>`#${e}`)].join(" ")}function Wc(t,e){return["ACL","SETUSER",t,"resetpass",...Vc(e).split(" ")]}function h(t,e,n=ag){return{memory:t,orders:[],needs:n,why:e}}var ag={};function _n({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function zc(t){return t.length===0?"off":["on",
+    ...t.map(e=>`#${e}`)].join(" ")}function Vc(t,e){return["ACL","SETUSER",t,"resetpass",...zc(e).split(" ")]}var Gc=1e3,sg=1e3,og="/-/reload";function Xc({exporter:t},e){
+    t&&!(0,_n.existsSync)(t.passwordsFile)&&Qc(t.passwordsFile,"{}",e)}var ns=class{constructor(e,n,r,s){this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.
+    log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.
+    fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Gc&&(this.triedAt=e,s&&Qc(n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=
+    !0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Gc:1/0}fileContent(){let{local:e,redisPort:n,sentinelPort:r}=this.settings,s=ut(this.
+    settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(o).flatMap(([a,d])=>{let{user:c,password:l}=j(this.settings,
+    "exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(Object.fromEntries(i))}async reload(e){if(this.isReloading)
+    return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:og,timeout:sg,agent:!1},s=await kn((0,qc.request)(r)).catch(()=>{});s?.resume(),
+    this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Qc(t,e,n){try{return q(t,e),!0}catch{return n(B(`volume: ${t} cannot\
+     be written, so the exporter keeps using the previous passwords`)),!1}}function h(t,e,n=ig){return{memory:t,orders:[],needs:n,why:e}}var ig={};function Nn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
     master===e&&!n.isOutdated,d=n.isOutdated||!n.isSynced||o==="shortened",c={maxEpoch:r,file:s,mayHaveLostWrites:d,repair:o,estimate:i};return n.isUnreadable?{...c,
     epoch:0,isUnreadable:!0,mayHaveLostWrites:d||a}:a&&(o!=="shortened"||s?.epoch===t.epoch)?{...c,epoch:t.epoch,wasMaster:!0}:{...c,epoch:s?Math.min(s.epoch,r):1}}
-    function Jr({replicationId:t,streamOffset:e}){return e===void 0?"":t}function Nn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
+    function rs({replicationId:t,streamOffset:e}){return e===void 0?"":t}function Cn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
     epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?void 0:
     i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{
     ...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?
-    i:a.position}var Gc={proposed:[]};function N(t){return Math.floor(t/2)+1}function xe(t,e){return t.filter(n=>n<e).length>=N(e)}function Zt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    i:a.position}var Jc={proposed:[]};function N(t){return Math.floor(t/2)+1}function Oe(t,e){return t.filter(n=>n<e).length>=N(e)}function Zt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function Cn(t){let{settled:e,proposed:n}=Zt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function gi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!dg(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:qc(t.file,e.file)}function qc(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Ln(t,e)>=0&&(n||!e.hasGap)}function dg({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Yc(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function Kc(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&gi(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    qc(r,o.file))}function Zr(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
-    t.file!==void 0&&Ln(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Ln(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Oe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Dn(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Si(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function zc({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Zt([t.membership,{proposed:n}])}}function Fn({record:t,ballot:e}){return Dn(t.promised,e)}function Xc({
+    return{settled:n,proposed:r}}function Ln(t){let{settled:e,proposed:n}=Zt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function mi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!ag(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Zc(t.file,e.file)}function Zc(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Dn(t,e)>=0&&(n||!e.hasGap)}function ag({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function el(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function tl(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&mi(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    Zc(r,o.file))}function ss(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
+    t.file!==void 0&&Dn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Dn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Pe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Fn(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function hi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function nl({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Zt([t.membership,{proposed:n}])}}function $n({record:t,ballot:e}){return Fn(t.promised,e)}function rl({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function vi(t,e){return e.filter(n=>n.position!==void 0&&Dn(
-    n.ballot,t))}function Qc(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Cn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
-    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Kc(t.position,s))return!0;let i=d=>r?d:Yc(d),a=e.filter(({position:d})=>gi(
-    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>xe(a,d))}function Pt({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function Jc(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Pt(t)||!Zr(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??bi(d)??u,f=a.isForced||cg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
-    0,lineage:p,forcedIn:f},y=Zc(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function cg({ordinal:t,record:e,ballot:n,peers:r},{
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function yi(t,e){return e.filter(n=>n.position!==void 0&&Fn(
+    n.ballot,t))}function sl(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Ln(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
+    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&tl(t.position,s))return!0;let i=d=>r?d:el(d),a=e.filter(({position:d})=>mi(
+    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>Oe(a,d))}function Ot({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
+    function ol(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Ot(t)||!ss(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??Si(d)??u,f=a.isForced||dg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
+    0,lineage:p,forcedIn:f},y=il(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function dg({ordinal:t,record:e,ballot:n,peers:r},{
     position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===
-    0||o!==t&&!a}function Tt({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
-    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function wi(t,e){let n=Tt(t);return n&&n.master!==t.ordinal?Zc(t,e,n):void 0}function Zc(t,{
-    run:e,info:n,position:r},s){if(!Fn(t)||n.role!=="replica")return;let o=Zt([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:Jr(
-    n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function el({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
-    term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&xe([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:
-    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:Zt([n.membership,{settled:a,proposed:[]}])}}function tl(t,e,n){let r=Math.
-    max(e,...Cn(sl(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function nl(t,e){let n=sl(t),r=Math.
-    max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Si({...Oe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{
-    ...Oe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:bi(n)},membership:Zt([{proposed:i},...n.map(({membership:a})=>a)])}}function $n({term:t},e){
-    return e===void 0||t.lineage===void 0||t.lineage===e}function rl({term:t},e){let n=e.find(s=>s.isLeading&&!$n(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
-    lineage===n.term.lineage).map(({ordinal:s})=>s);return xe(r,n.size)}function sl(t){let e=bi(t);return t.filter(n=>$n(n,e))}function bi(t){let e=({term:r})=>t.filter(
+    0||o!==t&&!a}function Pt({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
+    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function gi(t,e){let n=Pt(t);return n&&n.master!==t.ordinal?il(t,e,n):void 0}function il(t,{
+    run:e,info:n,position:r},s){if(!$n(t)||n.role!=="replica")return;let o=Zt([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:rs(
+    n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function al({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
+    term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&Oe([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:
+    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:Zt([n.membership,{settled:a,proposed:[]}])}}function dl(t,e,n){let r=Math.
+    max(e,...Ln(ul(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function cl(t,e){let n=ul(t),r=Math.
+    max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=hi({...Pe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{
+    ...Pe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Si(n)},membership:Zt([{proposed:i},...n.map(({membership:a})=>a)])}}function jn({term:t},e){
+    return e===void 0||t.lineage===void 0||t.lineage===e}function ll({term:t},e){let n=e.find(s=>s.isLeading&&!jn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
+    lineage===n.term.lineage).map(({ordinal:s})=>s);return Oe(r,n.size)}function ul(t){let e=Si(t);return t.filter(n=>jn(n,e))}function Si(t){let e=({term:r})=>t.filter(
     s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.
-    term.lineage}var It=1e3,es=It/2,lg=2.5*It,jn="See the runbook 'Manual promotion'";function ye({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())$n(r,e?.term.
-    lineage)&&n.push(r);return n}function X({agents:t,epochRecord:e,now:n},r,s=lg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return $n(o.report,e?.
+    term.lineage}var Tt=1e3,os=Tt/2,cg=2.5*Tt,Bn="See the runbook 'Manual promotion'";function ye({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())jn(r,e?.term.
+    lineage)&&n.push(r);return n}function X({agents:t,epochRecord:e,now:n},r,s=cg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return jn(o.report,e?.
     term.lineage)?o.report:void 0}function Z(t){return[...t.agents.keys()].flatMap(e=>X(t,e)??[])}function W({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??
-    e.get(n)?.report.address}function ts(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:ye(t).find(r=>r.address===e)?.ordinal}function Pe(t){let e=t.at(-1);
+    e.get(n)?.report.address}function is(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:ye(t).find(r=>r.address===e)?.ordinal}function Te(t){let e=t.at(-1);
     return t.length===1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!==
-    "promoting"}var ug=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:D(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
-    s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:D(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
-    a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:D(u,e);p?.epoch===s&&p.master===a&&c++}return{
-    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function D(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function ns(t,e){for(let n of t.sentinels.values())
-    if(D(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var pg=2e3;function Bn(t){return t.linkUp&&
-    t.heardMs<pg}function ae(t,e,n=ug){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function je(t){return t?.contact==="denied"||
-    t?.contact==="untrusted"||t?.contact==="busy"}function C(t){return t.servers.get(t.plan.me)}function kt({role:t,master:e},n){return t==="replica"&&e===n}function Be(t){
-    return C(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(C(t),t.server.since):void 0}function ol(t){return C(t)?.contact===
-    "refused"}function Te(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function en({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
+    "promoting"}var lg=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p&&(r++,o||=p.failoverInProgress,p.epoch>s&&(s=p.epoch,i=!1),p.epoch===
+    s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
+    a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch===s&&p.master===a&&c++}return{
+    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function L(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function as(t,e){for(let n of t.sentinels.values())
+    if(L(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var ug=2e3;function Wn(t){return t.linkUp&&
+    t.heardMs<ug}function ae(t,e,n=lg){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Be(t){return t?.contact==="denied"||
+    t?.contact==="untrusted"||t?.contact==="busy"}function C(t){return t.servers.get(t.plan.me)}function It({role:t,master:e},n){return t==="replica"&&e===n}function We(t){
+    return C(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(C(t),t.server.since):void 0}function pl(t){return C(t)?.contact===
+    "refused"}function Ie(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function en({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
     contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${N(t.sentinels.length)} are required`+r("d\
     enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
-    nnections to")}var il=6e4,fg=400,mg=1e3,hg=1e4,yg=13e3,gg=500;function al({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-mg,Math.floor(r/2))}function rs({now:t,
-    busySince:e}){return e!==void 0&&t-e<yg}function dl(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=D(d,
-    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=Sg(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
-    l!==void 0?il:o.downAfter,f=r?fg:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:y=-1/0}=e,v=m&&e.isConfirmed||
-    c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=gg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
-    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function Sg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<hg?"busy":"unre\
-    sponsive",c=n?d:X(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:il,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var cl={epoch:0,offset:0,bytes:1},Wn={epoch:0,offset:0,bytes:0};function Je({data:t}){return t.there&&t.fault===void 0}function Ei({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function Un(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Ei(t);if(!Je(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
-    bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function ll({offset:t}){return t>1}function Ze(t){
-    let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var ss=6e4,vg=500,wg=5e3,Ri=50,bg=20;function fl(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
-    orders:[],needs:{},why:"the server is not listening"};let a=Eg(t,n,r);if(a!==void 0)return ul(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
-    NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:u>=150?{own:100}:{},why:"the server replies"};let p=o-i.
-    pendingSince,f=p>=vg?Math.max(p,u):p,m=Math.max(ss,r.isStopping?s.grace:0),y=s.strict&&!s.holdsReplies&&n?s.maxLag:m,v={orders:[],needs:{},why:"waiting for the \
-    server's reply",again:Ri};if(f<y-2*Ri)return{...v,memory:e};let S=Rg(t,e),E={...e,runs:S};return f<y||o-S.since<Ri?{...v,memory:E}:ul(t,E,{silentMs:Math.round(f),
-    limitMs:y,reason:"unresponsive"})}function Eg(t,e,{own:n,isUnloaded:r,hasLostFile:s}){let{plan:o,now:i,server:a,busySince:d,divergedRun:c}=t;return n?.server===
-    "recovering"?"record-lost":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Ze(t)&&b(t)?.master===o.me?"full-sync-failed":c&&c===a.run&&b(
-    t)?.linkUp?"replica-was-writable":d===void 0||!o.strict||!e?void 0:rs(t)?Z(t).length+1<N(o.servers.length)&&!o.holdsReplies&&i-d>=o.maxLag?"long-script-while-is\
-    olated":void 0:"script-timeout"}function ul({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<wg?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},
-    "killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Rg({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<
-    bg?n:{since:t,stalledMs:r}}var pl=8e3,Ag=20,Ai=25;function ml(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:
-    e,{normalSamples:a=0}=i,d={cpu:a<Ag?i.everyMs:pl};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};
-    if(!n||n.at<=i.seenAt)return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<Ai)return{memory:{everyMs:Mi,seenAt:n.at,normalSamples:a+1},orders:[],
-    needs:d,why:"CPU usage is normal"};if(!i.isBusy)return{memory:{everyMs:i.everyMs,isBusy:!0,seenAt:n.at},orders:[],needs:d,why:"CPU usage is high; the Sentinel m\
-    ay be in a busy loop"};let c=Math.min(pl,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the \
-    Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Mi=1e3;var hl=1e3,yl=1e3;function gl(t,e){if(e<hl)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<hl&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Sl(t,e){
+    nnections to")}var fl=6e4,pg=400,fg=1e3,mg=1e4,hg=13e3,yg=500;function ml({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-fg,Math.floor(r/2))}function ds({now:t,
+    busySince:e}){return e!==void 0&&t-e<hg}function hl(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=L(d,
+    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return h(e,"no Sentinel is running");let{busyAt:l,log:u}=gg(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),p=n||
+    l!==void 0?fl:o.downAfter,f=r?pg:p,m=e.ms===f&&e.run===a.run;if(m&&e.isConfirmed&&l===e.busyAt)return h(e,"down-after is set");let{orderedAt:y=-1/0}=e,v=m&&e.isConfirmed||
+    c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=yg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
+    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function gg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<mg?"busy":"unre\
+    sponsive",c=n?d:X(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:fl,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
+    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var yl={epoch:0,offset:0,bytes:1},Un={epoch:0,offset:0,bytes:0};function yt({data:t}){return t.there&&t.fault===void 0}function vi({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function Hn(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=vi(t);if(!yt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function gl({offset:t}){return t>1}function Je(t){
+    let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var cs=6e4,Sg=500,vg=5e3,wi=50,wg=20;function wl(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
+     server is not listening");let a=bg(t,n,r);if(a!==void 0)return Sl(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==
+    void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=Sg?Math.max(p,u):p,m=Math.max(cs,r.
+    isStopping?s.grace:0),y=s.strict&&!s.holdsReplies&&n?s.maxLag:m,v={orders:[],needs:{},why:"waiting for the server's reply",again:wi};if(f<y-2*wi)return{...v,memory:e};
+    let S=Eg(t,e),E={...e,runs:S};return f<y||o-S.since<wi?{...v,memory:E}:Sl(t,E,{silentMs:Math.round(f),limitMs:y,reason:"unresponsive"})}function bg(t,e,{own:n,isUnloaded:r,
+    hasLostFile:s}){let{plan:o,now:i,server:a,busySince:d,divergedRun:c}=t;return n?.server==="recovering"?"record-lost":s?"file-overwritten":r?n?.isPreparing?"elec\
+    ted-without-its-file":void 0:Je(t)&&b(t)?.master===o.me?"full-sync-failed":c&&c===a.run&&b(t)?.linkUp?"replica-was-writable":d===void 0||!o.strict||!e?void 0:ds(
+    t)?Z(t).length+1<N(o.servers.length)&&!o.holdsReplies&&i-d>=o.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Sl({now:t},e,n){return e.killedAt!==
+    void 0&&t-e.killedAt<vg?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}
+    function Eg({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<wg?n:{since:t,stalledMs:r}}var vl=8e3,Rg=20,bi=25;function bl(t,e){let{sentinelCpu:n,
+    plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<Rg?i.everyMs:vl};if(!r.hasSentinel||t.sentinel.
+    state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<bi){let l={everyMs:Ei,seenAt:n.at,normalSamples:a+
+    1};return h(l,"CPU usage is normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(l,"CPU usage is high; the Sentinel may be in a bus\
+    y loop",d)}let c=Math.min(vl,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is \
+    in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ei=1e3;var El=1e3,Rl=1e3;function Al(t,e){if(e<El)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<El&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ml(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Bn(t)&&Bn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=yl==s.lagMs<=yl;return n.
-    address===s.address&&n.online===s.online&&o})}function vl(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
+    e.rewriting&&(t.role==="master"||Wn(t)&&Wn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Rl==s.lagMs<=Rl;return n.
+    address===s.address&&n.online===s.online&&o})}function xl(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
-    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var wl=require("node:fs"),We=require("node:fs/promises"),_t=require("node:path"),we="appendonlydir",et="appendonly.aof.manifest",bl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
-    Mg=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function os(t){let e=await(0,We.readFile)((0,_t.join)(t,et),"utf8").catch(()=>"");if(!e.endsWith(
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ol=require("node:fs"),Ue=require("node:fs/promises"),kt=require("node:path"),we="appendonlydir",Ze="appendonly.aof.manifest",Pl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
+    Ag=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function ls(t){let e=await(0,Ue.readFile)((0,kt.join)(t,Ze),"utf8").catch(()=>"");if(!e.endsWith(
     `
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=Mg.exec(s);if(!o)return;let i=(0,_t.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function is({base:t,increments:e}){
+    `)){let o=Ag.exec(s);if(!o)return;let i=(0,kt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function us({base:t,increments:e}){
     let n=(r,s)=>`file ${r} seq ${tn(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function tn(t){return Number(bl.exec(t??"")?.[1])}async function El(t){let e=(await(0,We.readdir)(
-    t)).filter(c=>bl.test(c));e.sort((c,l)=>tn(c)-tn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
-    1?r.slice(-1):r},o=await os(t);if(!o)return{...s,fault:`${et} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
-    ...s,fault:`${i} is missing, although ${et} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,We.stat)((0,_t.join)(
-    t,a))).size>0?{...s,fault:`${et} does not list ${a}`}:o}async function Rl(t){return(await os((0,_t.join)(t,"redis",we)))?.base??""}async function Nt(t,e,n){let r=await(0,We.open)(
-    t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var xi=2**18;async function*Ue(t,{start:e,
-    end:n}){let r=await(0,We.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(xi,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
-    o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function as(t){for(let{size:e}=await(0,We.stat)(
-    t);e>0;e-=xi){let n=Math.max(0,e-xi),r=await Nt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function Al(t){try{return(0,wl.readdirSync)(
-    (0,_t.join)(t,"redis",we)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var ds=class{constructor(e){this.context=e;this.servers=new Oi(e),this.sentinels=new Pi(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
-    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return Og(
-    n,s,i?o:void 0)}confirmQuery(e){return Tg(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}},xg=100,Oi=class{constructor(e){this.context=
-    e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new In(Ie(this.context,o,n),r);return n!=="confirm"&&this.links.
-    set(e,i.link),i}link(e){return this.links.get(e)}};function Ie({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","S\
-    ETNAME",`agent-${o}`]],a=yi(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Og(t,{canonical:e},n){return{info:{commands:()=>[
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function tn(t){return Number(Pl.exec(t??"")?.[1])}async function Tl(t){let e=(await(0,Ue.readdir)(
+    t)).filter(c=>Pl.test(c));e.sort((c,l)=>tn(c)-tn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
+    1?r.slice(-1):r},o=await ls(t);if(!o)return{...s,fault:`${Ze} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
+    ...s,fault:`${i} is missing, although ${Ze} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Ue.stat)((0,kt.join)(
+    t,a))).size>0?{...s,fault:`${Ze} does not list ${a}`}:o}async function Il(t){return(await ls((0,kt.join)(t,"redis",we)))?.base??""}async function _t(t,e,n){let r=await(0,Ue.open)(
+    t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Ri=2**18;async function*He(t,{start:e,
+    end:n}){let r=await(0,Ue.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Ri,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
+    o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function ps(t){for(let{size:e}=await(0,Ue.stat)(
+    t);e>0;e-=Ri){let n=Math.max(0,e-Ri),r=await _t(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function kl(t){try{return(0,Ol.readdirSync)(
+    (0,kt.join)(t,"redis",we)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var fs=class{constructor(e){this.context=e;this.servers=new Ai(e),this.sentinels=new Mi(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return xg(
+    n,s,i?o:void 0)}confirmQuery(e){return Pg(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}},Mg=100,Ai=class{constructor(e){this.context=
+    e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Tn(ke(this.context,o,n),r);return n!=="confirm"&&this.links.
+    set(e,i.link),i}link(e){return this.links.get(e)}};function ke({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","S\
+    ETNAME",`agent-${o}`]],a=fi(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function xg(t,{canonical:e},n){return{info:{commands:()=>[
     ["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Qt(r):void 0;if(!o)return!1;let i=o.replicas.map(c=>({...c,address:e(
-    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Pg(String(r),n),keys:Br(String(r))}},d=Sl(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Pg(t,{
+    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Og(String(r),n),keys:Br(String(r))}},d=Ml(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Og(t,{
     persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
-    aof_rewrite_in_progress:1`)&&Al(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Tg({minReplicas:t},e){return{noReplyCommand:["PUBLISH",kc,"?"],commands:()=>[
-    ["WAIT",String(t),String(xg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Pi=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){
-    let{settings:r,tlsStore:s}=this.context,o=this.isOwn(e),i={...Ii(this.context,o?r.local:e),setup:s&&o?()=>Ig(r.dataDir):void 0,onReady:o?()=>this.setDebug():void 0},
-    a=new In(i,n);return this.links.set(e,a.link),a}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),
+    aof_rewrite_in_progress:1`)&&kl(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Pg({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Tc,"?"],commands:()=>[
+    ["WAIT",String(t),String(Mg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Mi=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){
+    let{settings:r,tlsStore:s}=this.context,o=this.isOwn(e),i={...Oi(this.context,o?r.local:e),setup:s&&o?()=>Tg(r.dataDir):void 0,onReady:o?()=>this.setDebug():void 0},
+    a=new Tn(i,n);return this.links.set(e,a.link),a}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),
     n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,
     {canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],
-    take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:v,heardMs:S,downAfterMs:E}=De(u);if(m.host==="")return!1;let w=R=>m.flags.includes(R),P=l;if(l=w("fail\
-    over_in_progress"),l&&!P)return"again";s.master=Ur(f??null)?.host??m.host,s.port=m.port;let q={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w(
+    take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:v,heardMs:S,downAfterMs:E}=Fe(u);if(m.host==="")return!1;let w=R=>m.flags.includes(R),P=l;if(l=w("fail\
+    over_in_progress"),l&&!P)return"again";s.master=Hr(f??null)?.host??m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w(
     "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:m.id!=="",isForced:w(
-    "force_failover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},j=vl(q,n.view);return n.view=q,n.viewAt=p,j?"same":!0}},replicas:{commands:()=>[
+    "force_failover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},$=xl(G,n.view);return n.view=G,n.viewAt=p,$?"same":!0}},replicas:{commands:()=>[
     ["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=Jt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return s.replicas=f.map(({host:m})=>m),
     n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&
     {cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.
     links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(B(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
     let n=Ae(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<Ai?"same":!0}};function Ti(t){let e=M((0,Ml.join)(t,"sentinel","sentinel.conf"))??"";return Cr(/^tls-cert-file .*$/m.exec(
-    e)?.[0]??"")}function xl(t){let e=t.split(`
+    100}),this.cpu!==void 0&&this.cpu.percent<bi?"same":!0}};function xi(t){let e=M((0,_l.join)(t,"sentinel","sentinel.conf"))??"";return Cr(/^tls-cert-file .*$/m.exec(
+    e)?.[0]??"")}function Nl(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function Ig(t){let e=Ti(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}function Ii({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){
-    let o=yi(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var kg=1e3,cs=864e5,_g=14*cs,ls=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    `))?.[1]}function Tg(t){let e=xi(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}function Oi({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){
+    let o=fi(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var Ig=1e3,ms=864e5,kg=14*ms,hs=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
     this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new zr(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
-    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/cs*10)/10,...this.ignored!==void 0&&
+    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/ms*10)/10,...this.ignored!==void 0&&
     {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
-    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,ki.isIP)(
-    i)!==0&&(0,ki.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
+    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,Pi.isIP)(
+    i)!==0&&(0,Pi.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
     current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
-    let{value:o,fault:i}=mt(s.dir,pt(n,s));if(!o){i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
+    let{value:o,fault:i}=pt(s.dir,lt(n,s));if(!o){i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
     return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(B(`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>_g||e-this.warnedAt<cs)return;this.warnedAt=
-    e;let s=Number((r/cs).toFixed(1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n}=this.
-    context,r=Object.entries(pi(this.tlsStore.config.dir)).flat(),s=await this.transport.servers.link(e.me)?.request(["CONFIG","SET",...r]);s?.kind==="error"&&n(B(`\
+    this.stamp="",r(B(`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>kg||e-this.warnedAt<ms)return;this.warnedAt=
+    e;let s=Number((r/ms).toFixed(1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n}=this.
+    context,r=Object.entries(li(this.tlsStore.config.dir)).flat(),s=await this.transport.servers.link(e.me)?.request(["CONFIG","SET",...r]);s?.kind==="error"&&n(B(`\
     the server rejected the new certificate: ${s.message}`))}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.nearest):-1,
-    o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:Ti(r.dataDir);e(
+    o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:xi(r.dataDir);e(
     i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,r=n&&await n.
     request(["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&J(r.reply)?Cr(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,endpointOf:r}=this.
-    context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Qe(s,["PING"],kg,ve)).kind!=="untrusted"}async askSentinel(e){let n=this.transport.
+    context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await De(s,["PING"],Ig,ve)).kind!=="untrusted"}async askSentinel(e){let n=this.transport.
     sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([n.request(["SENTINEL","MASTER",this.context.settings.masterName]),n.request(
-    ["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=De(
-    r.reply).master,a=xl(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
-    tls?.dir??"";return Object.values(K).map(n=>On((0,Ol.join)(e,n))).join(" ")}};var Li=require("node:fs/promises"),Dt=require("node:path");function Tl(t,e){let n=Pl(t),r=Pl(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Il(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Pl(t){return t.split("-",1).join().split(".").map(Number)}var Ng={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    ["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=Fe(
+    r.reply).master,a=Nl(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
+    tls?.dir??"";return Object.values(K).map(n=>xn((0,Cl.join)(e,n))).join(" ")}};var _i=require("node:fs/promises"),Lt=require("node:path");function Dl(t,e){let n=Ll(t),r=Ll(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Fl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Ll(t){return t.split("-",1).join().split(".").map(Number)}var _g={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function Cg(t){return Ng[t]}function Lg(t,e,n){let r=Cg(t);return!r||r.engine===e&&Tl(n,r.version)}function kl(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>Lg(i,e,n));return r.filter(s).join(`
-    `)}var Ct=require("node:path"),Dg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function He(t,e){return(0,Ct.join)(t,Dg[e])}
-    function Hn(t){return(0,Ct.join)(t,"redis.repaired")}function Lt(t){return(0,Ct.join)(t,"redis.snapshots")}function Vn(t){return(0,Ct.join)(t,"redis.restart")}function us(t){
-    return(0,Ct.join)(t,"sentinel","addresses")}function ps(t){return(0,Ct.join)(t,"redis.pid")}var Ll=require("node:path");var _l="relay.json",Nl="/drain",Cl="/heartbeat";var Fg=1e3,fs=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,Ll.join)(this.context.settings.runDir,_l);try{return Y(r,n),this.written=n,1/0}catch(s){return this.context.log(B(`volume: \
-    cannot write ${r}: ${s.message}`)),this.retryAt=e+Fg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...F(e,"gatewa\
-    y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Dl(t){return t.podIps?[...new Set([
-    t.local,...t.podIps])].join(" "):Fr(t)}function Fl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var jl=require("node:crypto"),Ci=require("node:path");var Ni="agent:local",$g="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",jg=["+ping","+psync","+sync","+replconf"],Bl="local-password",Bg=3e3,
-    $l=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Wl(t){let e=(0,jl.randomBytes)(24).toString("hex");return Y((0,Ci.join)(t,Bl),e),`user ${Ni} on #${Ye(
-    e)} ${$g}`}function _i(t){return`replica:epoch-${t}`}var ms=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new me(
-    {...Ie(e,r,"role"),keys:{user:Ni,get used(){return M((0,Ci.join)(s,Bl))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({
-    role:e,master:n,wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[$l]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",_i(this.lastTerm())];this.
-    send(e.staysMaster?[c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),$l]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?
-    [["REPLICAOF","NO","ONE"]]:c],s)}else{let c=F(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",_i(e.epoch),"masterauth",c]]:[];
-    this.send([...l,["REPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=F(r,"re\
+    function Ng(t){return _g[t]}function Cg(t,e,n){let r=Ng(t);return!r||r.engine===e&&Dl(n,r.version)}function $l(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>Cg(i,e,n));return r.filter(s).join(`
+    `)}var Nt=require("node:path"),Lg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,Nt.join)(t,Lg[e])}
+    function Vn(t){return(0,Nt.join)(t,"redis.repaired")}function Ct(t){return(0,Nt.join)(t,"redis.snapshots")}function Gn(t){return(0,Nt.join)(t,"redis.restart")}function ys(t){
+    return(0,Nt.join)(t,"sentinel","addresses")}function gs(t){return(0,Nt.join)(t,"redis.pid")}var Ul=require("node:path");var jl="relay.json",Bl="/drain",Wl="/heartbeat";var Dg=1e3,Ss=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,Ul.join)(this.context.settings.runDir,jl);try{return q(r,n),this.written=n,1/0}catch(s){return this.context.log(B(`volume: \
+    cannot write ${r}: ${s.message}`)),this.retryAt=e+Dg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...j(e,"gatewa\
+    y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Hl(t){return t.podIps?[...new Set([
+    t.local,...t.podIps])].join(" "):Fr(t)}function Vl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var ql=require("node:crypto"),ki=require("node:path");var Ii="agent:local",Fg="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",$g=["+ping","+psync","+sync","+replconf"],Yl="local-password",jg=3e3,
+    Gl=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Kl(t){let e=(0,ql.randomBytes)(24).toString("hex");return q((0,ki.join)(t,Yl),e),`user ${Ii} on #${Ke(
+    e)} ${Fg}`}function Ti(t){return`replica:epoch-${t}`}var vs=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new me(
+    {...ke(e,r,"role"),keys:{user:Ii,get used(){return M((0,ki.join)(s,Yl))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({
+    role:e,master:n,wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[Gl]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Ti(this.lastTerm())];this.
+    send(e.staysMaster?[c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),Gl]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?
+    [["REPLICAOF","NO","ONE"]]:c],s)}else{let c=j(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",Ti(e.epoch),"masterauth",c]]:[];
+    this.send([...l,["REPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=j(r,"re\
     plication",s.used),a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPL\
-    ICAOF",this.context.plan.me,String(ui)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,Me(i,"replication")]),
-    o=s.length>0?s.map(i=>`#${Ye(i)}`):["nopass"];return["ACL","SETUSER",_i(e),"on","resetpass",...o,...jg]}send(e,n){let r=[["CLIENT","KILL","USER",Ni,"SKIPME","ye\
-    s"],...e];this.link.runAll(r,Bg).then(s=>n(s?"done":"failed"))}};var hs=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
+    ICAOF",this.context.plan.me,String(ci)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,xe(i,"replication")]),
+    o=s.length>0?s.map(i=>`#${Ke(i)}`):["nopass"];return["ACL","SETUSER",Ti(e),"on","resetpass",...o,...$g]}send(e,n){let r=[["CLIENT","KILL","USER",Ii,"SKIPME","ye\
+    s"],...e];this.link.runAll(r,jg).then(s=>n(s?"done":"failed"))}};var ws=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,Li.readFile)((0,Dt.join)(s.configDir,"redis.conf"),"utf8"),u=ps(s.runDir);ee(u);let p=Dc({common:[kl(l,s.engine,Il(r.version)??""),...c].join(`
-    `),busyReplyMs:al(o),bind:Dl(s),port:s.redisPort,dir:(0,Dt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?Dr(s):o.me,authLines:[...a.lines("server",i,Fl(s)),Wl(s.runDir)],
-    login:F(s,"replication",i.used),tls:d?.config});Y((0,Dt.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
+    n),l=await(0,_i.readFile)((0,Lt.join)(s.configDir,"redis.conf"),"utf8"),u=gs(s.runDir);ee(u);let p=jc({common:[$l(l,s.engine,Fl(r.version)??""),...c].join(`
+    `),busyReplyMs:ml(o),bind:Hl(s),port:s.redisPort,dir:(0,Lt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?Dr(s):o.me,authLines:[...a.lines("server",i,Vl(s)),Kl(s.runDir)],
+    login:j(s,"replication",i.used),tls:d?.config});q((0,Lt.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&
     this.sentinel.order("kill",e)}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
-    accounts:d,tlsStore:c}=this.context,l=(0,Dt.join)(s.dataDir,"sentinel"),u=Fc({common:await(0,Li.readFile)((0,Dt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fr(
+    accounts:d,tlsStore:c}=this.context,l=(0,Lt.join)(s.dataDir,"sentinel"),u=Bc({common:await(0,_i.readFile)((0,Lt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fr(
     s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
-    authLines:d.lines("sentinel",a),serverLogin:F(s,"sentinel",i.used),sentinelLogin:F(s,"sentinel",a.used),tls:c?.config,...n});await Promise.all([Q((0,Dt.join)(l,
-    "sentinel.conf"),u),Q(us(s.dataDir),Wg(o.servers))]),ic(s.runDir),this.sentinel.order("start",r.token)}};function Wg(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var du=require("node:net"),Bi=require("node:path");function nn(t){return t.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Fi(n("\
-    addr")),field:n}})}function Fi(t){return t.replace(/:\d+$|[[\]]/g,"")}function Ul({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
-    idle")),isSubscriber:e("flags").includes("P")}}function ys(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
-    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function Hl(t){
-    return nn(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var Vl=require("node:http");var Ug=1e3;function Gl(t){let e=AbortSignal.timeout(Ug);return new Promise(n=>{(0,Vl.request)({...t,path:Nl,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}var zl=require("node:fs/promises");var gs=Buffer.from(`*3\r
+    authLines:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,...n});await Promise.all([Q((0,Lt.join)(l,
+    "sentinel.conf"),u),Q(ys(s.dataDir),Bg(o.servers))]),Sc(s.runDir),this.sentinel.order("start",r.token)}};function Bg(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var Su=require("node:net"),Fi=require("node:path");var zl=6380,Xl=6381;function nn(t){return t.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Ci(n("\
+    addr")),field:n}})}function Ci(t){return t.replace(/:\d+$|[[\]]/g,"")}function Ql({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
+    idle")),isSubscriber:e("flags").includes("P")}}function bs(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
+    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function Jl(t){
+    return nn(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var Zl=require("node:http");var Wg=1e3;function eu(t){let e=AbortSignal.timeout(Wg);return new Promise(n=>{(0,Zl.request)({...t,path:Bl,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}var su=require("node:fs/promises");var Es=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${xt.length}\r
-    ${xt}\r
-    `),Hg=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Xl=Buffer.from(`*2\r
+    $${Mt.length}\r
+    ${Mt}\r
+    `),Ug=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,ou=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),Ss=Buffer.from(`*1\r
+    `),Rs=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),Vg=Buffer.from(`*1\r
+    `),Hg=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),Gg=Buffer.from(`*2\r
+    `),Vg=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),ql=Buffer.from("#TS:"),Gn=Buffer.from(`\r
-    `),[qg,Yg,Yl,Kg]=[42,36,48,57],Kl=32,zg=15,$i=2**20,ji=256,Ql=Buffer.concat([Xl,Buffer.from(`$1\r
+    `),tu=Buffer.from("#TS:"),qn=Buffer.from(`\r
+    `),[Gg,qg,nu,Yg]=[42,36,48,57],ru=32,Kg=15,Li=2**20,Di=256,iu=Buffer.concat([ou,Buffer.from(`$1\r
     0\r
-    `),Ss]);function Jl({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",xt,r],["DEL",xt],["EXEC"]]}async function rn(t,e,n){
-    let{start:r}=e,s=Buffer.alloc(0);for await(let o of Ue(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
+    `),Rs]);function au({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",Mt,r],["DEL",Mt],["EXEC"]]}async function rn(t,e,n){
+    let{start:r}=e,s=Buffer.alloc(0);for await(let o of He(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
     length}}var sn=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
     return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await rn(
-    e,{start:n,end:r},gs);for(;s!==void 0&&!this.markAt(await Nt(e,s,ji),0);)s=await rn(e,{start:s+1,end:r},gs);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
-    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,zl.open)(
-    e,"r");try{let i=Buffer.alloc($i),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min($i,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
-    0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<$i?e.length:
-    e.length-ji,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
-    0;s&&this.startCommand(e,n,r);let o=s&&Ft(e,n,ql);if(!o&&e[n]!==(s?qg:Yg))return this.stopAt(n);let i=n+(o?ql.length:1),a=i,d=0;for(let c=e[a]??0;c>=Yl&&c<=Kg;c=
-    e[++a]??0)d=10*d+c-Yl;return a===i||a-i>zg||!Ft(e,a,Gn)?this.stopAt(a):(a+=Gn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
-    !0,a+d))}endValue(e,n,r){return Ft(e,n,Gn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+Gn.length),n+Gn.length):this.stopAt(n)}stopAt(e){
-    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Ft(e,n,Xl)||Xg(e,n,Gg)?this.
-    command="local":Ft(e,n,Ss)?this.command="multi":this.command=Ft(e,n,Vg)?"exec":"write"}markAt(e,n){if(!Ft(e,n,gs))return;let r=Hg.exec(e.toString("latin1",n+gs.
-    length,n+ji));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
+    e,{start:n,end:r},Es);for(;s!==void 0&&!this.markAt(await _t(e,s,Di),0);)s=await rn(e,{start:s+1,end:r},Es);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
+    this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,su.open)(
+    e,"r");try{let i=Buffer.alloc(Li),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min(Li,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
+    0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<Li?e.length:
+    e.length-Di,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
+    0;s&&this.startCommand(e,n,r);let o=s&&Dt(e,n,tu);if(!o&&e[n]!==(s?Gg:qg))return this.stopAt(n);let i=n+(o?tu.length:1),a=i,d=0;for(let c=e[a]??0;c>=nu&&c<=Yg;c=
+    e[++a]??0)d=10*d+c-nu;return a===i||a-i>Kg||!Dt(e,a,qn)?this.stopAt(a):(a+=qn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
+    !0,a+d))}endValue(e,n,r){return Dt(e,n,qn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+qn.length),n+qn.length):this.stopAt(n)}stopAt(e){
+    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Dt(e,n,ou)||zg(e,n,Vg)?this.
+    command="local":Dt(e,n,Rs)?this.command="multi":this.command=Dt(e,n,Hg)?"exec":"write"}markAt(e,n){if(!Dt(e,n,Es))return;let r=Ug.exec(e.toString("latin1",n+Es.
+    length,n+Di));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
     (this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),this.commit(e)}commit(e){this.isInTransaction||(this.mark=this.
-    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Ft(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function Xg(t,e,n){for(let r=0;r<
-    n.length;r++)if(((t[e+r]??0)|Kl)!==((n[r]??0)|Kl))return!1;return!0}var nu=999,Zl=2500,vs=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Dt(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function zg(t,e,n){for(let r=0;r<
+    n.length;r++)if(((t[e+r]??0)|ru)!==((n[r]??0)|ru))return!1;return!0}var uu=999,du=2500,As=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
     n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
-    e,o,["PUBLISH",kn,this.context.plan.me]),eu(e,n),tu(e,nu,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    e,o,["PUBLISH",In,this.context.plan.me]),cu(e,n),lu(e,uu,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
     r.connectedSince===void 0?r.abort():this.allowWrites(r,()=>this.term?this.spare.push(r):r.abort())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.connectedSince!==
-    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));eu(s,e+Zl),this.allowWrites(s),this.release={link:s,at:r+e+Zl}}takeSpare(){for(let e=this.
+    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));cu(s,e+du),this.allowWrites(s),this.release={link:s,at:r+e+du}}takeSpare(){for(let e=this.
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
-    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new me(Ie(this.context,this.context.settings.
-    local,"lease"))}allowWrites(e,n,r){tu(e,this.context.plan.minReplicas,n,r)}};function eu(t,e){t.ask(["WAIT",String(nu),String(e)],()=>{})}function tu(t,e,n,r){let s=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var su=require("node:fs"),nt=require("node:fs/promises"),tt=require("node:path");var ws=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Hn(this.dataDir);e==="outdated"&&!n&&(0,su.existsSync)(r)&&await Ce(r,!1);
-    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=He(this.dataDir,e);s?await Q(o,await Rl(this.dataDir)):await Ce(o,n),this.cached.set(e,n)}},ou="\
-    dump.rdb",ru="appendonlydir";async function iu(t,e){let n=(0,tt.join)(t,"redis");await(0,nt.link)((0,tt.join)(n,ou),(0,tt.join)(n,e)),await le(n)}async function au(t,e){
-    let n=(0,tt.join)(t,"redis"),r=await(0,nt.readdir)(n),s=r.includes(ru)?(0,tt.join)(n,ru):n,o=s===n?r.filter(d=>d===ou):await(0,nt.readdir)(s);if(o.length===0)return;
-    let i=(0,tt.join)(n,e);await(0,nt.mkdir)(i,{recursive:!0});let a=await(0,nt.readdir)(i);for(let d of o.filter(c=>!a.includes(c)&&!c.startsWith("temp-")))await(0,nt.link)(
-    (0,tt.join)(s,d),(0,tt.join)(i,d));return await le(i),await le(n),i}var Qg=["CONFIG","SET","appendonly","yes","replica-serve-stale-data","yes"],bs=class{constructor(e,n,r,s,o,i,a,d,c,l){this.context=e;this.servers=n;this.sentinels=
-    r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.lease=new vs(e,i),this.markLink=new me(Ie(e,e.settings.
+    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new me(ke(this.context,this.context.settings.
+    local,"lease"))}allowWrites(e,n,r){lu(e,this.context.plan.minReplicas,n,r)}};function cu(t,e){t.ask(["WAIT",String(uu),String(e)],()=>{})}function lu(t,e,n,r){let s=[
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var fu=require("node:fs"),tt=require("node:fs/promises"),et=require("node:path");var Ms=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Vn(this.dataDir);e==="outdated"&&!n&&(0,fu.existsSync)(r)&&await Le(r,!1);
+    let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ve(this.dataDir,e);s?await Q(o,await Il(this.dataDir)):await Le(o,n),this.cached.set(e,n)}},mu="\
+    dump.rdb",pu="appendonlydir";async function hu(t,e){let n=(0,et.join)(t,"redis");await(0,tt.link)((0,et.join)(n,mu),(0,et.join)(n,e)),await le(n)}async function yu(t,e){
+    let n=(0,et.join)(t,"redis"),r=await(0,tt.readdir)(n),s=r.includes(pu)?(0,et.join)(n,pu):n,o=s===n?r.filter(d=>d===mu):await(0,tt.readdir)(s);if(o.length===0)return;
+    let i=(0,et.join)(n,e);await(0,tt.mkdir)(i,{recursive:!0});let a=await(0,tt.readdir)(i);for(let d of o.filter(c=>!a.includes(c)&&!c.startsWith("temp-")))await(0,tt.link)(
+    (0,et.join)(s,d),(0,et.join)(i,d));return await le(i),await le(n),i}var Xg=["CONFIG","SET","appendonly","yes","replica-serve-stale-data","yes"],xs=class{constructor(e,n,r,s,o,i,a,d,c,l){this.context=e;this.servers=n;this.sentinels=
+    r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.lease=new As(e,i),this.markLink=new me(ke(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;markLink;lease;writeQueue=Promise.resolve();unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),"set-fact":({fact:e,holds:n})=>this.
-    enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>ee((0,Bi.join)(this.context.settings.runDir,"promote"))),"release-\
-    hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>Rt((0,Bi.join)(this.context.settings.
-    runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(Qg)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET",
+    enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>ee((0,Fi.join)(this.context.settings.runDir,"promote"))),"release-\
+    hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>Rt((0,Fi.join)(this.context.settings.
+    runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(Xg)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET",
     "replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,n=>this.finish(e.number,n)),
     "read-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
     enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"keep-files":({folder:e})=>this.enqueueWrite("keep-files",()=>this.keepFiles(e)),"drop-clients":()=>this.sendToLocal(
@@ -539,291 +561,280 @@ data:
     mark(e),"ask-votes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.
     sentinels.announce(e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.
     unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async setFact(e,n){
-    e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await iu(this.context.settings.dataDir,e),this.
-    results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await au(this.context.settings.dataDir,e);n&&this.context.log(g("f\
-    iles-kept",{folder:n}))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,Jg(s)))}pause({ms:e,drains:n,number:r}){let{local:s,
-    gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():Gl({host:s,port:o}).then(i)}finish(e,n){this.
-    expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.sentinelPort);tS(o,
+    e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await hu(this.context.settings.dataDir,e),this.
+    results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}async keepFiles(e){let n=await yu(this.context.settings.dataDir,e);n&&this.context.log(g("f\
+    iles-kept",{folder:n}))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,Qg(s)))}pause({ms:e,drains:n,number:r}){let{local:s,
+    gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():eu({host:s,port:o}).then(i)}finish(e,n){this.
+    expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.sentinelPort);eS(o,
     s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo(["CLIENT","LIST","TYPE",
-    "normal"]);for(let r of Hl(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),await this.markLink.runAll(Jl(
+    "normal"]);for(let r of Jl(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),await this.markLink.runAll(au(
     e))}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.
-    log(B(`volume: ${e}: ${n.message}`))}};function Jg(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"sile\
-    nt":return"failed";default:return"refused"}}var Zg=1e3,eS=["ECONNREFUSED","ECONNRESET"];function tS(t,e,n){let r=(0,du.connect)({host:t,port:e});r.setTimeout(Zg,
-    ()=>r.destroy()),r.once("connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(eS.includes(s)?"done":"refused"))}var np=require("node:fs"),ir=require("node:path");var rt=require("node:fs"),Rs=require("node:path");var qn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Rs.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    log(B(`volume: ${e}: ${n.message}`))}};function Qg(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"sile\
+    nt":return"failed";default:return"refused"}}var Jg=1e3,Zg=["ECONNREFUSED","ECONNRESET"];function eS(t,e,n){let r=(0,Su.connect)({host:t,port:e});r.setTimeout(Jg,
+    ()=>r.destroy()),r.once("connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Zg.includes(s)?"done":"refused"))}var gu=2e3,tS=0,nS="none",Os=class{constructor(e,n,r,s){
+    this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){this.askForLeader(e,this.agentId,n)}readVotes(e){this.
+    askForLeader(tS,nS,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.sentinels.entries()){let a=o===s?(s+1)%r.sentinels.
+    length:s,d=this.hello(i,a,e,n);this.sentinels.link(i)?.request(["PUBLISH","__sentinel__:hello",d],gu)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["S\
+    ENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.
+    context,o=d=>j(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.
+    sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,
+    c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,gu),[,
+    m,y]=f&&J(f)?f:[];if(m==="*"&&u===zl)return l(s.redisPort);let v=this.seen.get(a);v&&typeof m=="string"&&(v.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.
+    sentinels.reportedBy(a).port||s.redisPort)}}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,{masterName:c,
+    redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var cp=require("node:fs"),$s=require("node:fs/promises"),Wt=require("node:path");var nt=require("node:fs"),Ts=require("node:path");var Yn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ts.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${On(`${this.pathPrefix}.waiting`)} ${On(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=cu(`${this.pathPrefix}.waiting`),this.running=cu(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
-    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,rt.openSync)(`${this.pathPrefix}.orders`,rt.constants.
-    O_RDWR|rt.constants.O_NONBLOCK);try{(0,rt.writeSync)(r,`${e} ${n}
-    `)}finally{(0,rt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
-    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Rs.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function cu(t){let[e,n=""]=(M(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var nS=50,rS=2**30,Es=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){
-    return this.memoryLimit>rS&&this.isMaster()?this.timer??=setInterval(()=>this.check(),nS).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.
-    redis.runningToken;try{e!==void 0&&this.redis.order("check",e)}catch{}}};var wu=require("node:crypto"),bu=require("node:http"),Eu=require("node:path");var lu=["active","standby","demoted","fenced"];function Wi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function uu(t,e){
-    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function Ve(t){let e=t.flatMap(n=>n?.writer??[]);
-    return e.find(n=>e.every(r=>Wi(n,r)>=0))}function pu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function fu(t){let{version:e,role:n,term:r,
-    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function $t(t){return t?.pair!==
-    void 0}function sS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Ui(t){return t&&t.role!=="active"&&sS(t)?t.migration?.external:void 0}var on="/incarnation",Hi="x-signature",Yn=8192,As=["new","receiving","promoting","active"],Ms="A restore is replacing the topology's data. If it was interrupted\
-    , run 'cdkrs restore' again.";function V(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&Wi(r,s)<=0}var mu="The nonce is stale: another order was accepted, or the agent has restarted.";var yu=require("node:events"),Os=require("node:http");function hu(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var oS=128,xs=5e3,iS=15e3,aS=8192,dS=/^(::ffff:)?127\.|^::1$/;async function gu(t){let e={maxHeaderSize:aS,connectionsCheckingInterval:2*xs},n=(0,Os.createServer)(
-    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await cS(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&lS(s,a)});return hu(n,oS,r=>r.
-    timeout===0),n.headersTimeout=xs,n.requestTimeout=xs,n.timeout=xs,await(0,yu.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function cS({
-    get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(iS),e[r.path]?.(r);if(s==="POST"&&n)
-    return dS.test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method n\
-    ot allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function lS(t,{status:e,
-    body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
-    `)?n:`${n}
-    `)}function Ps(t){return{status:t===void 0?200:503,body:t??"ok"}}function Su(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Ts(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Kn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}async function uS(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function vu(t){return uS(await Kn((0,Os.request)(t)))}var pS=3e3,fS=1e3;function jt(t){let e=Vi(t);try{let n=Go(e);return n&&Ou(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
-    k 'A damaged state file'.`)}}async function Ru(t,e){let n=Vi(t);await wd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Vi(t){return(0,Eu.join)(t,"\
-    incarnation.json")}var Is=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
-    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=jt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
-    return(0,wu.randomBytes)(8).toString("hex")}save(e,n){let r=Vi(this.context.settings.dataDir),s=ut(e);this.enqueue(()=>Vo(r,e).then(()=>n(!0),o=>{this.context.log(
-    B(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),fS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
-    let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.agentPort),i=n===void 0?on:`${on}?after=${n}`,a=AbortSignal.timeout(pS),d=await Kn((0,bu.request)({host:o,
-    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return gS((await ks(d)).value);d.resume()}},st=/^[\w-]{1,64}$/,mS=/^[\w.:-]{1,253}$/,Au=/^replaced-\w{1,32}\.rdb$/,
-    hS=["loading","complete","failed"],Mu=1e8,yS=2*Yn+1024;async function ks(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>yS)throw new Error(
-    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function xu(t){let e=ot(t),n={id:z(e,"id",st),nonce:z(e,"nonce")},r=zn(e,
-    "order",["attach","record","promote","writer","allow-start","restore","replace"]);if(r==="writer")return{...n,order:r,writer:Gi(e.writer)};if(r==="allow-start")
-    return{...n,order:r};if(r==="restore")return{...n,order:r,source:z(e,"source"),keys:de(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:z(e,"file",Au);
-    return{...n,order:r,keys:de(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,load:Pu(e.load)};if(r==="promote")return{...n,order:r,offset:de(e,"offset",0)};
-    let s={host:z(e,"host",mS),port:de(e,"port",1,65535)};return{...n,order:r,...s,source:z(e,"source"),discard:e.discard===!0}}function Ou(t){let e=ot(t);return{phase:zn(
-    e,"phase",As),...e.id!==void 0&&{id:z(e,"id",st)},...e.load!==void 0&&{load:Pu(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:de(e,"promotedOffset",0)},
-    ...e.promotedIn!==void 0&&{promotedIn:de(e,"promotedIn",0)},...e.hasReceived===!0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Gi(e.writer)}}}function gS(t){
-    return{...Ou(t),version:1,nonce:z(ot(t),"nonce",st)}}function Pu(t){let e=ot(t);return{source:z(e,"source"),state:zn(e,"state",hS),...e.problem!==void 0&&{problem:z(
-    e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.replaces!==void 0&&{replaces:SS(e.replaces)}}}function SS(t){let e=ot(t),n=e.dump===
-    void 0?void 0:ot(e.dump);return{id:z(e,"id",st),epoch:de(e,"epoch",0),...e.keys!==void 0&&{keys:de(e,"keys",0)},...n&&{dump:{server:de(n,"server",0),file:z(n,"f\
-    ile",Au)}},...e.writer!==void 0&&{writer:Gi(e.writer)},...e.missed!==void 0&&{missed:vS(e.missed)}}}function vS(t){let e=ot(t),{servers:n}=e;if(!Array.isArray(n)||
-    !n.every(Number.isInteger))throw new Error("'servers' must list ordinals");return{servers:n,epoch:de(e,"epoch",0)}}function Gi(t){let e=ot(t);return{version:de(
-    e,"version",1),role:zn(e,"role",lu),term:de(e,"term",0,Mu),...e.pair!==void 0&&{pair:z(e,"pair",st)},...e.migration!==void 0&&{migration:wS(e.migration)},...e.isPending===
-    !0&&{isPending:!0},...e.follows!==void 0&&{follows:z(e,"follows",st)},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.syncedAt!==void 0&&{syncedAt:de(
-    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function wS(t){let e=ot(t);return{direction:zn(e,"direction",["from","to"]),external:z(e,"external"),id:z(e,
-    "id",st),startTerm:de(e,"startTerm",0,Mu),...e.origin!==void 0&&{origin:z(e,"origin")}}}function ot(t){if(typeof t=="object"&&t!==null)return t;throw new Error(
-    "expected a JSON object")}function z(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function zn(t,e,n){
-    let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function de(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];
-    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var qi=require("node:fs"),Bt=require("node:fs/promises"),Xn=require("node:path"),Yi=require("node:timers/promises"),Iu=require("node:zlib");var bS=Buffer.from(`\r
-    $`);async function ku(t,e,n){let r=_u(t),s=new sn(n),o=[],i;for(let c of e){let l=await ES(s,t,c,r[c]),u=l.end>0?o.find(Tu):void 0;u&&(i??=`${u.name} is truncat\
+    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${xn(`${this.pathPrefix}.waiting`)} ${xn(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=vu(`${this.pathPrefix}.waiting`),this.running=vu(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,nt.openSync)(`${this.pathPrefix}.orders`,nt.constants.
+    O_RDWR|nt.constants.O_NONBLOCK);try{(0,nt.writeSync)(r,`${e} ${n}
+    `)}finally{(0,nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
+    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Ts.basename)(this.running):void 0;n===this.process.state&&r===
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function vu(t){let[e,n=""]=(M(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var rS=50,sS=2**30,Ps=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){
+    return this.memoryLimit>sS&&this.isMaster()?this.timer??=setInterval(()=>this.check(),rS).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.
+    redis.runningToken;try{e!==void 0&&this.redis.order("check",e)}catch{}}};var Zn=require("node:fs"),an=require("node:fs/promises"),rt=require("node:path");var $i=require("node:fs"),Ft=require("node:fs/promises"),Kn=require("node:path"),ji=require("node:timers/promises"),bu=require("node:zlib");var oS=Buffer.from(`\r
+    $`);async function Eu(t,e,n){let r=Ru(t),s=new sn(n),o=[],i;for(let c of e){let l=await iS(s,t,c,r[c]),u=l.end>0?o.find(wu):void 0;u&&(i??=`${u.name} is truncat\
     ed, although ${c} has later writes`),l.hasGap&&(i??=`${c} is corrupt after byte ${l.readable[0]?.end} of ${l.size}`),l.isAltered&&(i??=`${c} does not match its \
-    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(Tu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function Tu({end:t,
-    size:e,lostBytes:n}){return t<e||n>0}async function ES(t,e,n,r={size:0,crc:0}){let s=(0,Xn.join)(e,n),{size:o}=await(0,Bt.stat)(s),i=await as(s),a=[],d=!1,c=0,l=i;
+    checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(wu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function wu({end:t,
+    size:e,lostBytes:n}){return t<e||n>0}async function iS(t,e,n,r={size:0,crc:0}){let s=(0,Kn.join)(e,n),{size:o}=await(0,Ft.stat)(s),i=await ps(s),a=[],d=!1,c=0,l=i;
     for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});
-    let v={start:y.invalidAt??i,end:i};m===void 0&&await rn(s,v,bS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Nu(s,{start:0,end:r.size})===r.crc,
-    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Qn="checksums.json",RS=100,
-    AS=6e4,MS=1e3;function _u(t){return xn(M((0,Xn.join)(t,Qn)))??{}}async function Nu(t,e,n=0){let r=n;for await(let s of Ue(t,e))r=(0,Iu.crc32)(s,r);return r}async function Cu(t,e){
-    let n=_u(t);for(;!e.aborted;){let r=OS(t,e);n=await xS(t,n).catch(()=>n),await Promise.all([r,(0,Yi.setTimeout)(RS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function xS(t,e){
-    let n={},r=!1;for(let o of(await os(t))?.increments??[]){let i=(0,Xn.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await(0,Bt.stat)(i);r||=d>a.size,n[o]=d>a.size?{
-    size:d,crc:await Nu(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,Bt.open)((0,Xn.join)(t,Qn),qi.constants.O_WRONLY|qi.constants.O_CREAT,432);try{
-    await s.writeFile(ut(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function OS(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(
-    r,AS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,Bt.watch)(t,{signal:o,persistent:!1}))if(i!==Qn)break}catch{await(0,Yi.setTimeout)(
-    MS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",r)}var Lu=require("node:fs"),_s=require("node:fs/promises"),Jn=require("node:path");function Du(t,e,n,{canonical:r}=dc){let s=(0,Jn.join)(t,"sentinel"),{master:o,...i}=Xr(M((0,Jn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:PS(o,
-    M(us(t)),n,r),...i,hadData:(0,Lu.existsSync)(He(t,"had-data"))}}function PS(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Fu(t){let e=(0,Jn.join)(t,"sentinel");for(let n of await(0,_s.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,_s.rm)((0,Jn.join)(e,n),{force:!0})}var be=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var tr=require("node:fs"),dn=require("node:fs/promises"),it=require("node:path");var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    let v={start:y.invalidAt??i,end:i};m===void 0&&await rn(s,v,oS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Au(s,{start:0,end:r.size})===r.crc,
+    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var zn="checksums.json",aS=100,
+    dS=6e4,cS=1e3;function Ru(t){return Mn(M((0,Kn.join)(t,zn)))??{}}async function Au(t,e,n=0){let r=n;for await(let s of He(t,e))r=(0,bu.crc32)(s,r);return r}async function Mu(t,e){
+    let n=Ru(t);for(;!e.aborted;){let r=uS(t,e);n=await lS(t,n).catch(()=>n),await Promise.all([r,(0,ji.setTimeout)(aS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function lS(t,e){
+    let n={},r=!1;for(let o of(await ls(t))?.increments??[]){let i=(0,Kn.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await(0,Ft.stat)(i);r||=d>a.size,n[o]=d>a.size?{
+    size:d,crc:await Au(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,Ft.open)((0,Kn.join)(t,zn),$i.constants.O_WRONLY|$i.constants.O_CREAT,432);try{
+    await s.writeFile(ct(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function uS(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(
+    r,dS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,Ft.watch)(t,{signal:o,persistent:!1}))if(i!==zn)break}catch{await(0,ji.setTimeout)(
+    cS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",r)}var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
-    stream4:26,stream5:27},$u=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],G={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Zn=9,ke=8,Ns=40,Wt=class extends Error{};function Ki(){return[Buffer.from("REDIS0009"),Buffer.of(G.end),Buffer.alloc(ke)]}var L=class extends Error{};var er=class extends Error{constructor(n,r){super(n);this.key=r}key},ju={fork:11,valkey:80},DO={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
+    stream4:26,stream5:27},xu=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],Y={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Xn=9,_e=8,Is=40,on=class extends Error{};function Bi(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(_e)]}var D=class extends Error{};var Qn=class extends Error{constructor(n,r){super(n);this.key=r}key},Ou={fork:11,valkey:80},$O={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:A.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:A.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:ju.valkey,newestType:A.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:ju.fork,newestType:A.stream3,hasFieldTtls:!1}]},FO={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var TS={[-1]:1,[-2]:2,[-3]:4},Bu=-4,an=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Ou.valkey,newestType:A.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:Ou.fork,newestType:A.stream3,hasFieldTtls:!1}]},jO={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var pS={[-1]:1,[-2]:2,[-3]:4},Pu=-4,Jn=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
     void 0}skipAvailable(){this.at=this.end}peekNow(){return this.at<this.end?this.bytes[this.at]:void 0}byteNow(){return this.at<this.end?this.bytes[this.at++]:void 0}stringNow(){
     let e=this.skipStringNow();return e===void 0?void 0:this.bytes.subarray(this.at-e,this.at)}skipStringNow(){let{bytes:e,at:n,end:r}=this,s=e[n];if(r-n<2||s>=128)
     return;let o=s<64,i=o?s:(s&63)<<8|e[n+1],a=n+(o?1:2)+i;if(!(a>r))return this.at=a,i}*peek(){for(;this.at===this.end;)yield;return this.bytes[this.at]}*byte(){for(;this.
-    at===this.end;)yield;return this.bytes[this.at++]}*skip(e){if(e<0)throw new L("a length is negative");let n=e;for(;this.end-this.at<n;)n-=this.end-this.at,this.
-    at=this.end,yield;this.at+=n}*take(e){if(e<0)throw new L("a length is negative");for(;this.end-this.at<e;)yield;return this.at+=e,this.bytes.subarray(this.at-e,
+    at===this.end;)yield;return this.bytes[this.at++]}*skip(e){if(e<0)throw new D("a length is negative");let n=e;for(;this.end-this.at<n;)n-=this.end-this.at,this.
+    at=this.end,yield;this.at+=n}*take(e){if(e<0)throw new D("a length is negative");for(;this.end-this.at<e;)yield;return this.at+=e,this.bytes.subarray(this.at-e,
     this.at)}*time(){return Number((yield*this.take(8)).readBigInt64LE())}*length(){let e=this.byteNow()??(yield*this.byte());if(e<64)return e;if(e<128)return(e&63)<<
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
-    192)return-1-(e&63);throw new L(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
-    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Bu)return yield*this.skip(e>=0?e:Wu(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Bu){let r=yield*this.length(),s=yield*this.length();return kS(
-    yield*this.take(r),s)}let n=Wu(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Uu(t,e){let n=new an;n.feed(t);let r=e(n).next();if(!r.
-    done)throw new L("a value is truncated");return r.value}function Wu(t){let e=TS[t];if(e===void 0)throw new L(`unknown string encoding ${-1-t}`);return e}var IS=88;
-    function kS(t,e){if(e<0||e>IS*t.length)throw new L("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
-    if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new L("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new L("a compressed string has an invalid length");return n}var GO=64*1024;function zi(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Zn))?.[1]);if(!(e>0))throw new L("the file is not an RDB file");return e}function*Hu(t,e){
-    for(zi(yield*t.take(Zn));(yield*t.byte())===G.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Xi=512;function Qi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=_S(t),[s,o,i]=["redi\
-    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function _S(t){
-    let e=new Map;try{Uu(t,n=>Hu(n,e))}catch(n){if(!(n instanceof L))throw n}return e}function Vu(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)
-    return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var NS=80;
-    function CS({engine:t,major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Gu(t,e,n){
-    if(LS(e,n))return;let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer,\
-     or give this pod an empty volume so that it syncs from the master`}function LS({magic:t,version:e},n){return t==="REDIS"?e<=CS(n):n.engine==="redis"||n.major<9?
-    !1:n.major>9||e<=NS}var ce="dump.rdb",DS=255,FS=9;async function rr(t){let[e,n]=[(0,it.join)(t,"redis",we),(0,it.join)(t,"redis",ce)],r=(0,tr.existsSync)(n)?{format:"snapshot",path:n}:
-    void 0;return r&&(0,tr.existsSync)(Lt(t))?r:((0,tr.existsSync)(e)?await(0,dn.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function cn({
-    format:t,path:e},n,r){if(t==="snapshot"){let l={...cl,offset:Qi(await Nt(e,0,Xi))?.offset??0};return{base:e,increments:[],position:l,...await qu(e,n)}}let s=await El(
-    e),o=s.base&&(0,it.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await ku(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
-    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await qu(o,n)}}async function qu(t,e){let n=(0,it.basename)(t),{size:r}=await(0,dn.stat)(
-    t);if(r===0)return{fault:`${n} is empty`};let s=Qi(await Nt(t,0,Xi));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=Vu(e),i=o&&Gu(n,
-    s,o);if(i)return{fault:i,foreign:!0};let[a]=await Nt(t,Math.max(0,r-FS),1);return a===DS?{}:{fault:`${n} is truncated`}}async function nr({format:t,path:e}){let n=t===
-    "snapshot"?[""]:(await(0,dn.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await(0,dn.stat)((0,it.join)(e,s)).catch(i=>{if(i.
-    code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}async function Yu(t,e){await Qu(t,{position:e,files:await Ju(t)})}
-    function Ku(t,e){return Qu(t,{reason:e})}async function zu(t){(0,tr.existsSync)(Vn(t))&&await Ce(Vn(t),!1)}async function Xu(t,e){let{position:n,files:r,reason:s}=xn(
-    M(Vn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Ju(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:o}=await cn(
-    Zu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the snapshot"}}function Qu(t,e){return Q(Vn(t),ut(e))}async function Ju(t){let e=await nr(
-    {format:"append-only",path:(0,it.join)(t,"redis",we)});return`${await nr(Zu(t))} ${e}`}function Zu(t){return{format:"snapshot",path:(0,it.join)(t,"redis",ce)}}var $S=65536,jS=/^temp-.*\.(rdb|aof|manifest)$/,BS=8*2**20,Ji=`${we}.salvaged`,ep=`${ce}.superseded`,sr="appendonly.aof.1.base.rdb",or="appendonly.aof.1.incr.ao\
-    f",Ut=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,U.join)(e,"redis"),this.aofDir=(0,U.join)(this.
-    dir,we)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Zi(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
+    192)return-1-(e&63);throw new D(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
+    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Pu)return yield*this.skip(e>=0?e:Tu(e));let n=yield*this.length();yield*this.
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Pu){let r=yield*this.length(),s=yield*this.length();return mS(
+    yield*this.take(r),s)}let n=Tu(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Iu(t,e){let n=new Jn;n.feed(t);let r=e(n).next();if(!r.
+    done)throw new D("a value is truncated");return r.value}function Tu(t){let e=pS[t];if(e===void 0)throw new D(`unknown string encoding ${-1-t}`);return e}var fS=88;
+    function mS(t,e){if(e<0||e>fS*t.length)throw new D("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
+    if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new D("a compressed string has an \
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new D("a compressed string has an invalid length");return n}var VO=64*
+    1024;function Wi(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Xn))?.[1]);if(!(e>0))throw new D("the file is not an RDB file");return e}function*ku(t,e){
+    for(Wi(yield*t.take(Xn));(yield*t.byte())===Y.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Ui=512;function Hi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=hS(t),[s,o,i]=["redi\
+    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function hS(t){
+    let e=new Map;try{Iu(t,n=>ku(n,e))}catch(n){if(!(n instanceof D))throw n}return e}function _u(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)
+    return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var yS=80;
+    function gS({engine:t,major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Nu(t,e,n){
+    if(SS(e,n))return;let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer,\
+     or give this pod an empty volume so that it syncs from the master`}function SS({magic:t,version:e},n){return t==="REDIS"?e<=gS(n):n.engine==="redis"||n.major<9?
+    !1:n.major>9||e<=yS}var de="dump.rdb",vS=255,wS=9;async function tr(t){let[e,n]=[(0,rt.join)(t,"redis",we),(0,rt.join)(t,"redis",de)],r=(0,Zn.existsSync)(n)?{format:"snapshot",path:n}:
+    void 0;return r&&(0,Zn.existsSync)(Ct(t))?r:((0,Zn.existsSync)(e)?await(0,an.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function dn({
+    format:t,path:e},n,r){if(t==="snapshot"){let l={...yl,offset:Hi(await _t(e,0,Ui))?.offset??0};return{base:e,increments:[],position:l,...await Cu(e,n)}}let s=await Tl(
+    e),o=s.base&&(0,rt.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await Eu(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
+    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await Cu(o,n)}}async function Cu(t,e){let n=(0,rt.basename)(t),{size:r}=await(0,an.stat)(
+    t);if(r===0)return{fault:`${n} is empty`};let s=Hi(await _t(t,0,Ui));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=_u(e),i=o&&Nu(n,
+    s,o);if(i)return{fault:i,foreign:!0};let[a]=await _t(t,Math.max(0,r-wS),1);return a===vS?{}:{fault:`${n} is truncated`}}async function er({format:t,path:e}){let n=t===
+    "snapshot"?[""]:(await(0,an.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await(0,an.stat)((0,rt.join)(e,s)).catch(i=>{if(i.
+    code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}async function Lu(t,e){await ju(t,{position:e,files:await Bu(t)})}
+    function Du(t,e){return ju(t,{reason:e})}async function Fu(t){(0,Zn.existsSync)(Gn(t))&&await Le(Gn(t),!1)}async function $u(t,e){let{position:n,files:r,reason:s}=Mn(
+    M(Gn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Bu(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:o}=await dn(
+    Wu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the snapshot"}}function ju(t,e){return Q(Gn(t),ct(e))}async function Bu(t){let e=await er(
+    {format:"append-only",path:(0,rt.join)(t,"redis",we)});return`${await er(Wu(t))} ${e}`}function Wu(t){return{format:"snapshot",path:(0,rt.join)(t,"redis",de)}}var Yu=require("node:crypto"),Ku=require("node:http"),zu=require("node:path");var Uu=["active","standby","demoted","fenced"];function Vi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function Hu(t,e){
+    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function Ge(t){let e=t.flatMap(n=>n?.writer??[]);
+    return e.find(n=>e.every(r=>Vi(n,r)>=0))}function Vu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Gu(t){let{version:e,role:n,term:r,
+    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function $t(t){return t?.pair!==
+    void 0}function bS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Gi(t){return t&&t.role!=="active"&&bS(t)?t.migration?.external:void 0}var cn="/incarnation",qi="x-signature",nr=8192,ks=["new","receiving","promoting","active"],_s="A restore is replacing the topology's data. If it was interrupted\
+    , run 'cdkrs restore' again.";function V(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
+    "active"||s!==void 0&&Vi(r,s)<=0}var qu="The nonce is stale: another order was accepted, or the agent has restarted.";var ES=3e3,RS=1e3;function jt(t){let e=Yi(t);try{let n=Ho(e);return n&&ep(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
+    k 'A damaged state file'.`)}}async function Xu(t,e){let n=Yi(t);await yd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Yi(t){return(0,zu.join)(t,"\
+    incarnation.json")}var Ns=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
+    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=jt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
+    return(0,Yu.randomBytes)(8).toString("hex")}save(e,n){let r=Yi(this.context.settings.dataDir),s=ct(e);this.enqueue(()=>Uo(r,e).then(()=>n(!0),o=>{this.context.log(
+    B(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),RS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
+    let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.agentPort),i=n===void 0?cn:`${cn}?after=${n}`,a=AbortSignal.timeout(ES),d=await kn((0,Ku.request)({host:o,
+    port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return OS((await Cs(d)).value);d.resume()}},st=/^[\w-]{1,64}$/,AS=/^[\w.:-]{1,253}$/,Qu=/^replaced-\w{1,32}\.rdb$/,
+    MS=["loading","complete","failed"],Ju=1e8,xS=2*nr+1024;async function Cs(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xS)throw new Error(
+    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Zu(t){let e=ot(t),n={id:z(e,"id",st),nonce:z(e,"nonce")},r=rr(e,
+    "order",["attach","record","promote","writer","allow-start","restore","replace"]);if(r==="writer")return{...n,order:r,writer:Ki(e.writer)};if(r==="allow-start")
+    return{...n,order:r};if(r==="restore")return{...n,order:r,source:z(e,"source"),keys:ce(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:z(e,"file",Qu);
+    return{...n,order:r,keys:ce(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,load:tp(e.load)};if(r==="promote")return{...n,order:r,offset:ce(e,"offset",0)};
+    let s={host:z(e,"host",AS),port:ce(e,"port",1,65535)};return{...n,order:r,...s,source:z(e,"source"),discard:e.discard===!0}}function ep(t){let e=ot(t);return{phase:rr(
+    e,"phase",ks),...e.id!==void 0&&{id:z(e,"id",st)},...e.load!==void 0&&{load:tp(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ce(e,"promotedOffset",0)},
+    ...e.promotedIn!==void 0&&{promotedIn:ce(e,"promotedIn",0)},...e.hasReceived===!0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Ki(e.writer)}}}function OS(t){
+    return{...ep(t),version:1,nonce:z(ot(t),"nonce",st)}}function tp(t){let e=ot(t);return{source:z(e,"source"),state:rr(e,"state",MS),...e.problem!==void 0&&{problem:z(
+    e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.replaces!==void 0&&{replaces:PS(e.replaces)}}}function PS(t){let e=ot(t),n=e.dump===
+    void 0?void 0:ot(e.dump);return{id:z(e,"id",st),epoch:ce(e,"epoch",0),...e.keys!==void 0&&{keys:ce(e,"keys",0)},...n&&{dump:{server:ce(n,"server",0),file:z(n,"f\
+    ile",Qu)}},...e.writer!==void 0&&{writer:Ki(e.writer)},...e.missed!==void 0&&{missed:TS(e.missed)}}}function TS(t){let e=ot(t),{servers:n}=e;if(!Array.isArray(n)||
+    !n.every(Number.isInteger))throw new Error("'servers' must list ordinals");return{servers:n,epoch:ce(e,"epoch",0)}}function Ki(t){let e=ot(t);return{version:ce(
+    e,"version",1),role:rr(e,"role",Uu),term:ce(e,"term",0,Ju),...e.pair!==void 0&&{pair:z(e,"pair",st)},...e.migration!==void 0&&{migration:IS(e.migration)},...e.isPending===
+    !0&&{isPending:!0},...e.follows!==void 0&&{follows:z(e,"follows",st)},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.syncedAt!==void 0&&{syncedAt:ce(
+    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function IS(t){let e=ot(t);return{direction:rr(e,"direction",["from","to"]),external:z(e,"external"),id:z(e,
+    "id",st),startTerm:ce(e,"startTerm",0,Ju),...e.origin!==void 0&&{origin:z(e,"origin")}}}function ot(t){if(typeof t=="object"&&t!==null)return t;throw new Error(
+    "expected a JSON object")}function z(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function rr(t,e,n){
+    let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function ce(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];
+    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var np=require("node:fs"),Ls=require("node:fs/promises"),sr=require("node:path");function rp(t,e,n,{canonical:r}=wc){let s=(0,sr.join)(t,"sentinel"),{master:o,...i}=es(M((0,sr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:kS(o,
+    M(ys(t)),n,r),...i,hadData:(0,np.existsSync)(Ve(t,"had-data"))}}function kS(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function sp(t){let e=(0,sr.join)(t,"sentinel");for(let n of await(0,Ls.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ls.rm)((0,sr.join)(e,n),{force:!0})}var be=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var _S=65536,NS=/^temp-.*\.(rdb|aof|manifest)$/,CS=8*2**20,zi=`${we}.salvaged`,op=`${de}.superseded`,or="appendonly.aof.1.base.rdb",ir="appendonly.aof.1.incr.ao\
+    f",Bt=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,U.join)(e,"redis"),this.aofDir=(0,U.join)(this.
+    dir,we)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Xi(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
     ...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||s.base===(0,U.join)(
-    this.dir,ce))return o;let d=s.base&&!i?(await(0,I.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=BS||void 0;return{...o,data:{...o.data,isLarge:c,
-    ...await Xu(this.dataDir,e)}}}async read(e,n,r){let s=(0,U.join)(this.aofDir,et);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
-    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await zu(this.dataDir);let r=(0,U.join)(this.dir,Ji),s=(0,be.existsSync)(r),o=await rr(this.dataDir);
-    o?.format!=="append-only"&&await(0,I.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await nr(o)===this.inspected,a=e.there&&e.fault===void 0;
+    this.dir,de))return o;let d=s.base&&!i?(await(0,I.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=CS||void 0;return{...o,data:{...o.data,isLarge:c,
+    ...await $u(this.dataDir,e)}}}async read(e,n,r){let s=(0,U.join)(this.aofDir,Ze);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
+    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Fu(this.dataDir);let r=(0,U.join)(this.dir,zi),s=(0,be.existsSync)(r),o=await tr(this.dataDir);
+    o?.format!=="append-only"&&await(0,I.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await er(o)===this.inspected,a=e.there&&e.fault===void 0;
     o&&(s||i)?await this.setAside(o,e.there):o?.format==="snapshot"&&!this.snapshots&&a&&await this.convertSnapshot(o.path),s&&(await(0,I.rename)(r,this.aofDir),await le(
-    this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,be.existsSync)(this.aofDir),c=Lt(this.dataDir);(0,be.existsSync)(c)===d&&await Ce(
-    c,!d);let l=(0,U.join)(this.dir,ce);return n&&!s?((n==="nothing"||!e.snapshot)&&await(0,I.rm)(l,{force:!0}),["appendonly no","replica-serve-stale-data no"]):this.
-    isConverting?((0,be.existsSync)(l)&&await(0,I.rename)(l,(0,U.join)(this.dir,ep)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,be.existsSync)(
-    Lt(this.dataDir))&&(0,be.existsSync)(this.aofDir)}get hasSnapshot(){return(0,be.existsSync)((0,U.join)(this.dir,ce))}async finishConversion(){await le(this.dir),
-    await Ce(Lt(this.dataDir),!0);for(let e of[we,ep])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:we,to:ce}))}damagedSource(){
-    return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,U.join)(this.dir,`${ce}.damaged`)}].find(({path:n})=>(0,be.existsSync)(n))}async restoreSetAside(){
-    let e=this.damagedSource();if(!e||!(0,be.existsSync)(He(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,I.rm)(this.aofDir,
-    {recursive:!0,force:!0}),await(0,I.rename)(e.path,n),await le(this.dir),n}stageSalvaged(e){return this.createAtomically((0,U.join)(this.dir,Ji),e)}async check(e,n,r){
-    let s=(0,be.existsSync)(He(this.dataDir,"incomplete")),o=this.persistent?await rr(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Wn,...await this.checkSetAside(
-    r)},fingerprint:""};let i=await nr(o),a=await cn(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
-     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(He(this.dataDir,"outdated")):void 0,f=tn(a.base&&(0,U.basename)(a.base))>
-    tn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,v=y?a.position:Wn,S=this.repairOf(o,a);return{data:{there:y,position:v,outdated:m,repair:S,fault:u,foreign:l,...!y&&await this.
-    checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await cn(n,"",e)).position}:
-    {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!(0,be.existsSync)(Lt(this.dataDir)))return"shortened";let r=M(Hn(this.dataDir));return r===
-    void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(Hn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&
-    i===0)continue;let a=(0,U.join)(this.aofDir,r),d=o<s?(0,U.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await Q(d,Ue(a,{start:o,end:s})),await Ce((0,U.join)(this.
-    aofDir,Qn),!1);let c=await(0,I.open)(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,
-    keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[we,ce])await(0,I.rm)((0,U.join)(this.dir,`${s}.${r}`),{recursive:!0,
-    force:!0});await(0,I.rename)(e,`${e}.${r}`),await(0,I.rm)(He(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unrea\
-    dable"}))}async convertSnapshot(e){await Ce(He(this.dataDir,"outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,I.link)(e,(0,U.join)(n,sr)),
-    await Q((0,U.join)(n,or),""),await Q((0,U.join)(n,et),is({base:sr,increments:[or]}))}),await(0,I.rm)(e),this.log(g("data-converted",{from:ce,to:we}))}async createAtomically(e,n){
+    this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,be.existsSync)(this.aofDir),c=Ct(this.dataDir);(0,be.existsSync)(c)===d&&await Le(
+    c,!d);let l=(0,U.join)(this.dir,de);return n&&!s?((n==="nothing"||!e.snapshot)&&await(0,I.rm)(l,{force:!0}),["appendonly no","replica-serve-stale-data no"]):this.
+    isConverting?((0,be.existsSync)(l)&&await(0,I.rename)(l,(0,U.join)(this.dir,op)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,be.existsSync)(
+    Ct(this.dataDir))&&(0,be.existsSync)(this.aofDir)}get hasSnapshot(){return(0,be.existsSync)((0,U.join)(this.dir,de))}async finishConversion(){await le(this.dir),
+    await Le(Ct(this.dataDir),!0);for(let e of[we,op])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:we,to:de}))}damagedSource(){
+    return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,U.join)(this.dir,`${de}.damaged`)}].find(({path:n})=>(0,be.existsSync)(n))}async restoreSetAside(){
+    let e=this.damagedSource();if(!e||!(0,be.existsSync)(Ve(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,I.rm)(this.aofDir,
+    {recursive:!0,force:!0}),await(0,I.rename)(e.path,n),await le(this.dir),n}stageSalvaged(e){return this.createAtomically((0,U.join)(this.dir,zi),e)}async check(e,n,r){
+    let s=(0,be.existsSync)(Ve(this.dataDir,"incomplete")),o=this.persistent?await tr(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Un,...await this.checkSetAside(
+    r)},fingerprint:""};let i=await er(o),a=await dn(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
+     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(Ve(this.dataDir,"outdated")):void 0,f=tn(a.base&&(0,U.basename)(a.base))>
+    tn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,v=y?a.position:Un,S=this.repairOf(o,a);return{data:{there:y,position:v,outdated:m,repair:S,fault:u,foreign:l,...!y&&await this.
+    checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await dn(n,"",e)).position}:
+    {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!(0,be.existsSync)(Ct(this.dataDir)))return"shortened";let r=M(Vn(this.dataDir));return r===
+    void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(Vn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&
+    i===0)continue;let a=(0,U.join)(this.aofDir,r),d=o<s?(0,U.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await Q(d,He(a,{start:o,end:s})),await Le((0,U.join)(this.
+    aofDir,zn),!1);let c=await(0,I.open)(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,
+    keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[we,de])await(0,I.rm)((0,U.join)(this.dir,`${s}.${r}`),{recursive:!0,
+    force:!0});await(0,I.rename)(e,`${e}.${r}`),await(0,I.rm)(Ve(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unrea\
+    dable"}))}async convertSnapshot(e){await Le(Ve(this.dataDir,"outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,I.link)(e,(0,U.join)(n,or)),
+    await Q((0,U.join)(n,ir),""),await Q((0,U.join)(n,Ze),us({base:or,increments:[ir]}))}),await(0,I.rm)(e),this.log(g("data-converted",{from:de,to:we}))}async createAtomically(e,n){
     let r=(0,U.join)(this.dir,`temp-${process.pid}.aof`);try{await(0,I.mkdir)(r,{mode:448}),await n(r),await(0,I.rm)(e,{recursive:!0,force:!0}),await(0,I.rename)(r,
     e),await le(this.dir)}finally{await(0,I.rm)(r,{recursive:!0,force:!0})}}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await(0,I.readdir)(
-    n).catch(()=>[])){let s=r===Ji||!this.persistent&&n===this.dir&&r===ce;if(!jS.test(r)&&!s)continue;let o=(0,U.join)(n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(
-    o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Zi(t){let e=(0,U.join)(t,".ro\
-    om");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc($S))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
+    n).catch(()=>[])){let s=r===zi||!this.persistent&&n===this.dir&&r===de;if(!NS.test(r)&&!s)continue;let o=(0,U.join)(n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(
+    o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Xi(t){let e=(0,U.join)(t,".ro\
+    om");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(_S))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
     tten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`)}finally{await(0,I.rm)(
-    e,{force:!0}).catch(()=>{})}}var WS=5e3,tp="start",rp=128,US=[4,6,7,8,11].map(t=>rp+t),Cs=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
-    s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Ut(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new qn(d,"redis",a.now(),c=>this.prepareServer(
-    c),o),this.sentinel=new qn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new ea(d),this.saved=this.
-    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Wn};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    e,{force:!0}).catch(()=>{})}}var LS=5e3,ip="start",lp=128,DS=[4,6,7,8,11].map(t=>lp+t),Ds=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
+    s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Bt(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Yn(d,"redis",a.now(),c=>this.prepareServer(
+    c),o),this.sentinel=new Yn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Qi(d),this.saved=this.
+    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Un};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:Cu(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,jt(this.context.
+    this.recorder={stop:s,done:Mu(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,jt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(tp);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(ip);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
-    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;ee((0,ir.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){ee((0,ir.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before\
-     it was ready. See the log of the redis container`;this.waiting.set(tp,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
+    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;ee((0,Wt.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
+    recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){ee((0,Wt.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before\
+     it was ready. See the log of the redis container`;this.waiting.set(ip,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
     let o=this.failedToLoad(s);o!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:
     {status:i},d=jt(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),
     c.fault!==void 0&&r(g("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||
-    n.loaded?void 0:e.status>0&&e.status<rp||US.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,np.existsSync)(ps(this.context.
+    n.loaded?void 0:e.status>0&&e.status<lp||DS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,cp.existsSync)(gs(this.context.
     settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=e?.data.there?await this.volume.restoreSetAside():
     void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={blameless:!0,
     failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.retryUntilSuccess(
-    "sentinel",async()=>{await Zi((0,ir.join)(e,"sentinel")),await Fu(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Or(n,{delayMs:WS,
-    onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return Du(e.dataDir,
-    e.masterName,n.servers,r)}},ta="agent.json",ea=class{path;text;constructor(e){this.path=(0,ir.join)(e,ta),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(
-    this.text)}catch{return{}}}write(e){let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var op=1e4,HS=1e3,VS=2,GS=10,qS=5,YS=5e3;function ra(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function ip(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return KS(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?dp(i,s,r.value,"a new password"):r.value===o?zS(t,i,o,n):XS(t,i,n)}function KS(t,e){if(t.ignored===e)return cp(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function zS(t,e,n,r){
-    let{orders:s,log:o,memory:i}=ap(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    "sentinel",async()=>{await Xi((0,Wt.join)(e,"sentinel")),await sp(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Or(n,{delayMs:LS,
+    onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return rp(e.dataDir,
+    e.masterName,n.servers,r)}},Ji="agent.json",Qi=class{path;text;constructor(e){this.path=(0,Wt.join)(e,Ji),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(
+    this.text)}catch{return{}}}write(e){let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}},ap=2**20,FS=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,
+    dp="the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod",Fs=class{constructor(e,n,r){this.context=
+    e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.
+    persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&r(g("snapshot-skipped",{},o)),await Du(n.dataDir,o??dp)}async finish(){let{
+    settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(this.requested.token))return n(g("snapshot-skipped",{},dp));await Lu(e.dataDir,
+    this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!==
+    "reply")return`INFO failed: ${Me(n)}`;if(this.context.settings.engine==="redis"&&FS.test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late \
+    changes to such fields";let r=Ae(String(n.reply)),s=(0,Wt.join)(this.context.settings.dataDir,"redis");await(0,$s.rm)((0,Wt.join)(s,de),{force:!0});let{bavail:o,
+    bsize:i}=await(0,$s.statfs)(s),[a,d]=[Number(r.get("used_memory"))/ap,o*i/ap];if(d<a)return`a snapshot needs up to ${Math.ceil(a)} MiB, but the volume has ${Math.
+    floor(d)} MiB free. Enlarge the volume`;let c=await this.send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(c.kind!=="reply")return`CONFIG SET failed: ${Me(
+    c)}`;this.requested={token:e,position:Gd(r)}}async send(e){return this.servers.link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var pp=1e4,$S=1e3,jS=2,BS=10,WS=5,US=5e3;function ea(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function fp(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return HS(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?hp(i,s,r.value,"a new password"):r.value===o?VS(t,i,o,n):GS(t,i,n)}function HS(t,e){if(t.ignored===e)return yp(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function VS(t,e,n,r){
+    let{orders:s,log:o,memory:i}=mp(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return sp(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+op)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=VS*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:sp(t,f,n,o,"all members accept the new password")}function XS(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:ap(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?cp(o.memory,"the Secret was changed back"):{...o,...na(t)}:QS(t,o,n)}function QS(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%GS===
-    qS)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...na(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=YS;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*HS>a+op,v=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:na(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
-    function na({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function ap(t,e,n){
+    return up(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+pp)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=jS*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:up(t,f,n,o,"all members accept the new password")}function GS(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:mp(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?yp(o.memory,"the Secret was changed back"):{...o,...Zi(t)}:qS(t,o,n)}function qS(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%BS===
+    WS)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Zi(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=US;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*$S>a+pp,v=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:Zi(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
+    function Zi({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function mp(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function sp(t,e,n,r,s){return{...dp(e,n,t.used,s),log:r}}function dp({surveyedAt:t},e,n,r){return{memory:{...ra(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function cp(t,e){return{memory:t,orders:[],why:e}}var JS=1e3,ZS=3e3,ev=4,Ls=class{constructor(e,n=ip){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ra();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
-    NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return Fe(this.checkedAt,this.status.state==="stab\
-    le"?ZS:JS)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<ev;u++){let{used:p,accepted:f}=n.active,
+    log:s,memory:{...o,isLogged:!0}}}function up(t,e,n,r,s){return{...hp(e,n,t.used,s),log:r}}function hp({surveyedAt:t},e,n,r){return{memory:{...ea(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function yp(t,e){return{memory:t,orders:[],why:e}}var YS=1e3,KS=3e3,zS=4,js=class{constructor(e,n=fp){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ea();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return $e(this.checkedAt,this.status.state==="stab\
+    le"?KS:YS)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<zS;u++){let{used:p,accepted:f}=n.active,
     m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:v,log:S=[],why:E,isStable:w}=this.decide(m,this.
-    memory,l),P=this.memory;this.memory=y,this.status={state:w?"stable":"rotating",text:E};for(let j of S)n.log(j);let q=v.find(j=>j.do==="activate");if(!q){for(let j of v)
-    this.execute(j);return}if(!n.activate(q.used,q.accepted)){this.memory=P;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
+    memory,l),P=this.memory;this.memory=y,this.status={state:w?"stable":"rotating",text:E};for(let $ of S)n.log($);let G=v.find($=>$.do==="activate");if(!G){for(let $ of v)
+    this.execute($);return}if(!n.activate(G.used,G.accepted)){this.memory=P;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
     e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.
     add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){
     if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),
     a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,
     ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
-    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};var tv=1e3;function lp({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
-    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Fs=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
-    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new Ls(this);get of(){return{all:"the topology",servers:"\
+    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};var XS=1e3;function gp({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Ws=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
+    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new js(this);get of(){return{all:"the topology",servers:"\
     the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
-    plan}get secret(){return Se(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){return Ds(this.plan).
+    plan}get secret(){return Se(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){return Bs(this.plan).
     filter(e=>e==="sentinel"||this.rotated.of!=="sentinels")}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.rotated.
     active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previous password stays in us\
-    e`;return this.log(B(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=sa(this.transport,this.plan,e),o=this.commands(e,n);s&&o.length>
-    0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>F(r,f,i).password??
+    e`;return this.log(B(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=ta(this.transport,this.plan,e),o=this.commands(e,n);s&&o.length>
+    0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>j(r,f,i).password??
     "",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n===
     "use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentin\
     el-pass",d("sentinel")]),o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),p}askAll(e,n){let{plan:r,settings:s}=this.context,{
     of:o}=this.rotated,i=this.seen.get(r.nearest)?.view?.master,a=o==="sentinels"?[]:r.servers,d=o==="servers"?[]:r.sentinels,c=async(u,p,f)=>({who:`${u}:${p}`,kind:await this.
     ping(u,p,e),isMaster:f}),l=[...a.map(u=>c(u,s.redisPort,u===i)),...d.map(u=>c(u,s.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.
     context,o=this.seen.get(r.nearest)?.view?.master;o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,
-    i={...o(e,n),...F(s,"agent",r)};return(await Qe(i,["PING"],tv,ve)).kind}askSeesPeerDown(e){let n=sa(this.transport,this.plan,"sentinel");if(!n||!this.plan.hasSentinel){
+    i={...o(e,n),...j(s,"agent",r)};return(await De(i,["PING"],XS,ve)).kind}askSeesPeerDown(e){let n=ta(this.transport,this.plan,"sentinel");if(!n||!this.plan.hasSentinel){
     e(!1);return}let{masterName:r}=this.context.settings,s=async(i,a)=>{let d=await n.replyTo(["SENTINEL",i,r]);return a(d??null).flatMap(c=>c.flags)},o=[s("MASTER",
-    i=>[De(i).master]),s("REPLICAS",Jt),s("SENTINELS",Wr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},nv=1e3,$s=class{constructor(e,n,r,s){this.context=
-    e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new H(nv);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
-    return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of Ds(this.context.
+    i=>[Fe(i).master]),s("REPLICAS",Jt),s("SENTINELS",Ur)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},QS=1e3,Us=class{constructor(e,n,r,s){this.context=
+    e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new H(QS);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
+    return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of Bs(this.context.
     plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"\
-    stable",text:"one password"}:{state:"rotating",text:Ds(this.context.plan).some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){
-    let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())if(this.logProblem(r,o),!!s){for(let i of Ds(this.context.
+    stable",text:"one password"}:{state:"rotating",text:Bs(this.context.plan).some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){
+    let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())if(this.logProblem(r,o),!!s){for(let i of Bs(this.context.
     plan))this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(g("user-password-changed",{user:r,accepted:"both"}))}}catch{e(B(`volume: the passwords i\
     n ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;
     let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,
-    reason:n},`; ${r}`))}apply(e){let n=sa(this.transport,this.context.plan,e);for(let r of this.pending[e]){let s=this.accounts.userPasswordCommand(r);n?.request(s).
-    then(({kind:o})=>{o==="reply"&&s.join()===this.accounts.userPasswordCommand(r).join()&&this.pending[e].delete(r)})}}};function Ds({hasServer:t,hasSentinel:e}){return[
-    ...t?["server"]:[],...e?["sentinel"]:[]]}function sa({servers:t,sentinels:e},n,r){return r==="server"?t.link(n.me):e.link(n.nearest)}var pp=require("node:crypto"),ln=require("node:fs"),fp=require("node:fs/promises"),Bs=require("node:path"),Ws=require("node:zlib");var js=512,ar=8,un=class{path;file;constructor(e){this.path=(0,Bs.join)(e,"epoch")}read(){try{let e=(0,ln.readFileSync)(this.path),n=e.subarray(ar,js);return up(
-    n).equals(e.subarray(0,ar))?JSON.parse((0,Ws.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=(0,Ws.deflateRawSync)(
-    JSON.stringify(e),{memLevel:4,windowBits:10}),r=Buffer.alloc(js);if(n.copy(r,ar)<n.length)throw new Error("the record exceeds one sector");up(r.subarray(ar)).copy(
-    r);let s=await this.prepare(),{bytesWritten:o}=await s.write(r,0,js,0);if(o<js)throw new Error(`only ${o} bytes of ${this.path} were written`)}async open(){let e=await(0,fp.open)(
-    this.path,ln.constants.O_WRONLY|ln.constants.O_CREAT|ln.constants.O_DSYNC,432);try{return await le((0,Bs.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};
-    function up(t){return(0,pp.createHash)("sha256").update(t).digest().subarray(0,ar)}var Hs=require("node:fs/promises"),oa=require("node:path");var mp=2**20,rv=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,hp="the server was killed before it had saved a snapshot. If that happens in every update, r\
-    aise pod.terminationGracePeriod",Us=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){
-    let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
-    r(g("snapshot-skipped",{},o)),await Ku(n.dataDir,o??hp)}async finish(){let{settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(
-    this.requested.token))return n(g("snapshot-skipped",{},hp));await Yu(e.dataDir,this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.
-    send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Le(n)}`;if(this.context.settings.engine==="redis"&&rv.
-    test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=Ae(String(n.reply)),s=(0,oa.join)(this.context.settings.
-    dataDir,"redis");await(0,Hs.rm)((0,oa.join)(s,ce),{force:!0});let{bavail:o,bsize:i}=await(0,Hs.statfs)(s),[a,d]=[Number(r.get("used_memory"))/mp,o*i/mp];if(d<a)
-    return`a snapshot needs up to ${Math.ceil(a)} MiB, but the volume has ${Math.floor(d)} MiB free. Enlarge the volume`;let c=await this.send(["CONFIG","SET","shut\
-    down-on-sigterm","save"]);if(c.kind!=="reply")return`CONFIG SET failed: ${Le(c)}`;this.requested={token:e,position:zd(r)}}async send(e){return this.servers.link(
-    this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var yp=6380,gp=6381;var Sp=2e3,sv=0,ov="none",Vs=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(sv,ov,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
-    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.sentinels.link(i)?.request(["PUBLISH","__sentinel__:hello",d],Sp)}}setDownAfter(e){
-    let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}reconnect(){
-    let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>F(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],
-    a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.
-    context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(u),
-    String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Sp),[,m,y]=f&&J(f)?f:[];if(m==="*"&&u===yp)return l(s.redisPort);let v=this.seen.get(a);v&&typeof m=="str\
-    ing"&&(v.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.sentinels.reportedBy(a).port||s.redisPort)}}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.
-    context,d=this.sentinels.reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],s],c,a.like(d,r),
-    l,s].join(",")}};var Ks=require("node:fs"),ur=require("node:fs/promises"),lr=require("node:path");var Gs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function vp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
-    return r}function _e(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
-     ${e[n]}`}function ia(t){return`${Math.round(t*100)}%`}function aa({usedMemory:t,maxmemory:e}){return e===0?_e(t):`${_e(t)} of ${_e(e)} (${ia(t/e)})`}var da=900,ca=1e3,wp=60,Rp=.9,iv=.15,av=.05,dv=4*2**20,cv=14,lv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
+    reason:n},`; ${r}`))}apply(e){let n=ta(this.transport,this.context.plan,e);for(let r of this.pending[e]){let s=this.accounts.userPasswordCommand(r);n?.request(s).
+    then(({kind:o})=>{o==="reply"&&s.join()===this.accounts.userPasswordCommand(r).join()&&this.pending[e].delete(r)})}}};function Bs({hasServer:t,hasSentinel:e}){return[
+    ...t?["server"]:[],...e?["sentinel"]:[]]}function ta({servers:t,sentinels:e},n,r){return r==="server"?t.link(n.me):e.link(n.nearest)}var vp=require("node:crypto"),ln=require("node:fs"),wp=require("node:fs/promises"),Vs=require("node:path"),Gs=require("node:zlib");var Hs=512,ar=8,un=class{path;file;constructor(e){this.path=(0,Vs.join)(e,"epoch")}read(){try{let e=(0,ln.readFileSync)(this.path),n=e.subarray(ar,Hs);return Sp(
+    n).equals(e.subarray(0,ar))?JSON.parse((0,Gs.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=(0,Gs.deflateRawSync)(
+    JSON.stringify(e),{memLevel:4,windowBits:10}),r=Buffer.alloc(Hs);if(n.copy(r,ar)<n.length)throw new Error("the record exceeds one sector");Sp(r.subarray(ar)).copy(
+    r);let s=await this.prepare(),{bytesWritten:o}=await s.write(r,0,Hs,0);if(o<Hs)throw new Error(`only ${o} bytes of ${this.path} were written`)}async open(){let e=await(0,wp.open)(
+    this.path,ln.constants.O_WRONLY|ln.constants.O_CREAT|ln.constants.O_DSYNC,432);try{return await le((0,Vs.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};
+    function Sp(t){return(0,vp.createHash)("sha256").update(t).digest().subarray(0,ar)}var Ks=require("node:fs"),ur=require("node:fs/promises"),lr=require("node:path");var qs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function bp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    return r}function Ne(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
+     ${e[n]}`}function na(t){return`${Math.round(t*100)}%`}function ra({usedMemory:t,maxmemory:e}){return e===0?Ne(t):`${Ne(t)} of ${Ne(e)} (${na(t/e)})`}var sa=900,oa=1e3,Ep=60,Mp=.9,JS=.15,ZS=.05,ev=4*2**20,tv=14,nv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
     lumeFilling","AppendOnlyFails","SnapshotsFail"],summary:"has a full volume",description:"The volume of a server is full. The server rejects writes with MISCONF,\
-     or exits.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=dv?void 0:{reason:"NoSpace",message:`The volume is\
-     full: ${_e(t.available)} of ${_e(t.size)} are free.`}}},MemoryFull:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["MemoryNearLimit"],
+     or exits.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=ev?void 0:{reason:"NoSpace",message:`The volume is\
+     full: ${Ne(t.available)} of ${Ne(t.size)} are free.`}}},MemoryFull:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["MemoryNearLimit"],
     summary:"rejects writes, because its memory is full",description:"The master has reached maxmemory, and rejects writes with OOM.",fix:"Raise `memory`, delete ke\
     ys, or allow eviction with `maxmemoryPolicy`. For details, run cdkrs diagnose",evaluate({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.
-    secondsSince;if(!(n<wp&&bp(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${aa(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
-    .`;return r>=wp?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
+    secondsSince;if(!(n<Ep&&Rp(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${ra(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}\
+    .`;return r>=Ep?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and so\
     me clients find no master.`}}},ClientLimitReached:{severity:"critical",finding:"error",blocksWrites:!0,forSeconds:60,causes:["ClientsNearLimit","ClientsDisconne\
     cted","ConnectionFails"],summary:"rejects new connections, because it has reached maxclients",description:"A server has reached maxclients. New clients, replica\
     s and Sentinels cannot connect.",fix:"Restart the application that leaks connections, or shrink its pool.",evaluate({master:t,workload:e}){let n=t?.refusal?.reason===
@@ -849,252 +860,244 @@ data:
     return t.length===0?void 0:{reason:"Changed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}\
     .`}}},ClientsDisconnected:{severity:"warning",finding:"error",forSeconds:0,summary:"has disconnected or rejected clients",description:"A server reached one of i\
     ts limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.",fix:"Repai\
-    r the client, or raise `memory` to get higher limits. For details, run cdkrs diagnose",evaluate({workload:t}){let e=o=>t?.secondsSince[o]??1/0,n=Gs.reduce((o,i)=>e(
-    i)<e(o)?i:o);if(e(n)>da)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{
+    r the client, or raise `memory` to get higher limits. For details, run cdkrs diagnose",evaluate({workload:t}){let e=o=>t?.secondsSince[o]??1/0,n=qs.reduce((o,i)=>e(
+    i)<e(o)?i:o);if(e(n)>sa)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(e(n)/60))} min because of ${n}.`;return{
     reason:n,message:s}}},MemoryLimitLowered:{severity:"critical",finding:"error",forSeconds:60,summary:"has a server with a lower memory limit than it was configur\
     ed for",description:"The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so i\
     t is OOM-killed when it grows past the new one.",fix:"Stop autoscalers from changing the pod's memory limit, then run kubectl delete pod POD",evaluate({memoryLimit:t}){
-    return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${_e(t.planned)} to ${_e(t.limit)}, so the next fork may be OOM-killed.`}:void 0}},
+    return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${Ne(t.planned)} to ${Ne(t.limit)}, so the next fork may be OOM-killed.`}:void 0}},
     SettingNotRestored:{severity:"warning",finding:"error",forSeconds:60,summary:"runs with a safety-related setting that differs from the topology's",description:"\
-    A setting that a guarantee depends on was changed, and the agent has not restored it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${Td}/keep-settings\
-    ')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Ep(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},
+    A setting that a guarantee depends on was changed, and the agent has not restored it.",fix:`kubectl exec POD -c agent -- node -e "fs.rmSync('${Md}/keep-settings\
+    ')"`,evaluate({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Ap(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)}},
     ClockSkew:{severity:"warning",finding:"error",forSeconds:600,summary:"runs on a node whose clock is off",description:"The clock of a server differs from those o\
     f the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.",fix:"Enable NTP on the pod's node\
-    . Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){if(Math.abs(t)<ca)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behin\
+    . Otherwise keys expire too early or too late after a failover.",evaluate({clockAheadMs:t=0}){if(Math.abs(t)<oa)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behin\
     d","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}}},CertificateExpiring:{severity:"warning",finding:"\
     error",forSeconds:300,requires:"tls",summary:"has a certificate that expires within two weeks",description:"The certificate in use expires within two weeks and \
     has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){
-    if(!t||t.days>=cv)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`T\
+    if(!t||t.days>=tv)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`T\
     he certificate expires in ${t.days} days, on ${e}.`}}},CertificateIgnored:{severity:"warning",finding:"error",forSeconds:300,requires:"tls",summary:"has rejecte\
     d its mounted certificate",description:"The certificate in the Secret is not valid, so the previous one stays in use until it expires. The agent logs the reason\
     .",fix:"Put a valid certificate into its Secret.",evaluate({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not\
      replaced, because the new one in the Secret is invalid: ${t.ignored}.`}}},MemoryNearLimit:{severity:"warning",finding:"warning",forSeconds:600,requires:"keepsK\
     eys",summary:"uses more than 90 % of maxmemory",description:"A server uses more than 90 % of maxmemory, and has no keys that it may evict. At the limit it rejec\
-    ts writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({workload:t}){if(!(!t||t.canEvict||!bp(t)))return{reason:"\
-    NearlyFull",message:`The server uses ${aa(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"warning",finding:"warning",forSeconds:300,summary:"uses mor\
+    ts writes with OOM.",fix:"Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`.",evaluate({workload:t}){if(!(!t||t.canEvict||!Rp(t)))return{reason:"\
+    NearlyFull",message:`The server uses ${ra(t)}. At 100%, writes fail.`}}},ClientsNearLimit:{severity:"warning",finding:"warning",forSeconds:300,summary:"uses mor\
     e than 90 % of maxclients",description:"A server uses more than 90 % of maxclients. At the limit it rejects new connections.",fix:"Shrink the pool of the applic\
-    ation with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=Rp*t.maxClients))return{reason:"NearlyFull",message:`${t.
+    ation with the most connections. For details, run cdkrs diagnose",evaluate({workload:t}){if(!(!t||t.clients<=Mp*t.maxClients))return{reason:"NearlyFull",message:`${t.
     clients} of ${t.maxClients} connections are open.`}}},VolumeFilling:{severity:"warning",finding:"warning",forSeconds:900,requires:"hasVolumes",summary:"has less\
      than 15 % of its volume left",description:"Less than 15 % of a server\u2019s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite \
-    needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=iv*t.size?void 0:{
-    reason:"NearlyFull",message:`Only ${ia(t.available/t.size)} of the volume (${_e(t.size)}) is free.`}}},OldDataKept:{severity:"warning",finding:"warning",forSeconds:1800,
+    needs space for a second copy of the data.",fix:"Raise `persistence.size`, then run cdkrs resize",evaluate({volume:t}){return!t||t.available>=JS*t.size?void 0:{
+    reason:"NearlyFull",message:`Only ${na(t.available/t.size)} of the volume (${Ne(t.size)}) is free.`}}},OldDataKept:{severity:"warning",finding:"warning",forSeconds:1800,
     requires:"hasVolumes",summary:"keeps copies of old data that use more than 5 % of its volume",description:"A restore, a follow, a forced promotion or a repair h\
     as left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one.",fix:"Download the copies that you still n\
-    eed, then delete them: see docs/runbooks.md#redissentinelolddatakept",evaluate({volume:t}){if(!t?.kept||t.kept.bytes<=av*t.size)return;let{names:e,bytes:n}=t.kept;
-    return{reason:"Kept",message:`Copies of old data use ${_e(n)} of ${_e(t.size)} in ${Pd}/redis: ${e.join(", ")}.`}}},SettingChanged:{severity:"warning",finding:"\
+    eed, then delete them: see docs/runbooks.md#redissentinelolddatakept",evaluate({volume:t}){if(!t?.kept||t.kept.bytes<=ZS*t.size)return;let{names:e,bytes:n}=t.kept;
+    return{reason:"Kept",message:`Copies of old data use ${Ne(n)} of ${Ne(t.size)} in ${Ad}/redis: ${e.join(", ")}.`}}},SettingChanged:{severity:"warning",finding:"\
     warning",forSeconds:0,summary:"had a safety-related setting changed by a client",description:"A client changed a setting that a guarantee depends on. The agent \
     restores such settings, and logs their names and values.",fix:"Change settings in the topology instead, and restrict applications with `auth.users`.",evaluate({
-    settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Ep(e,n=>`A client set ${n}. The agent has undone that.`)}}},la=Object.entries(lv);function qs(t){
-    return la.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function bp({usedMemory:t,maxmemory:e}){return e>0&&t>Rp*e}function Ep(t,e){if(t.
+    settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Ap(e,n=>`A client set ${n}. The agent has undone that.`)}}},ia=Object.entries(nv);function aa(t){
+    return ia.flatMap(([e,{evaluate:n}])=>{let r=n(t);return r?[{type:e,...r}]:[]})}function Rp({usedMemory:t,maxmemory:e}){return e>0&&t>Mp*e}function Ap(t,e){if(t.
     length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(
-    ", and "))}}var uv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
-    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Ap="\
-    down-after-milliseconds";function Mp(t,e){let n=new Map(Object.entries(uv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
-    return Xt(e)&&n.delete("min-replicas-to-write"),n}function xp(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function dr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Op=5e3,cr=2e3,pv="keep-settings",Ys=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ks.readFileSync)((0,lr.join)(
-    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Mp(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=xp(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new H(
-    Op);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?da*1e3:2*Op;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    ", and "))}}var rv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},xp="\
+    down-after-milliseconds";function Op(t,e){let n=new Map(Object.entries(rv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
+    return Xt(e)&&n.delete("min-replicas-to-write"),n}function Pp(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function dr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Tp=5e3,cr=2e3,sv="keep-settings",Ys=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ks.readFileSync)((0,lr.join)(
+    o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Op(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Pp(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new H(
+    Tp);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?sa*1e3:2*Tp;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(B(`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);if(!this.expectedServer||
     e?.connectedSince===void 0)return;let n=[...this.expectedServer.keys()].filter(i=>i!=="appendonly"||!this.host.overridesAof()),r=await e.request(["CONFIG","GET",
-    ...n],cr);if(r.kind!=="reply")return;let s=dr(this.expectedServer,ht(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i==="replica\
+    ...n],cr);if(r.kind!=="reply")return;let s=dr(this.expectedServer,mt(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i==="replica\
     -read-only");o&&this.changes.get(o.setting)?.isRestored&&this.host.wasWritable()}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.
     link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([r.request(["SENTINEL","MASTER",
-    n.masterName],cr),r.request(["SENTINEL","DEBUG"],cr)]);if(i.kind==="reply"){let c=dr(ht(n.sentinelDebug),ht(i.reply));await this.restore(r,["SENTINEL","DEBUG"],
-    c)}if(o.kind==="reply"){let c=ht(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?dr(new Map([[Ap,String(s)]]),c):[])await this.handle(p,async()=>(this.
+    n.masterName],cr),r.request(["SENTINEL","DEBUG"],cr)]);if(i.kind==="reply"){let c=dr(mt(n.sentinelDebug),mt(i.reply));await this.restore(r,["SENTINEL","DEBUG"],
+    c)}if(o.kind==="reply"){let c=mt(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?dr(new Map([[xp,String(s)]]),c):[])await this.handle(p,async()=>(this.
     host.restoreDownAfter(),!0));let u=dr(this.expectedSentinel,c);await this.restore(r,["SENTINEL","SET",n.masterName],u),c.get("flags")?.includes("s_down")&&await this.
     checkSentinelPassword(r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"moni\
     tor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,ur.readFile)(
-    (0,lr.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>F(n,"sentinel",l).password),
+    (0,lr.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>j(n,"sentinel",l).password),
     [a]=i;if(a===void 0||i.some(l=>l!==void 0&&[l,he(l)].includes(o)))return;let d=["SENTINEL","SET",n.masterName,"auth-pass",a],c={setting:"auth-pass",found:"anoth\
     er password",expected:"the topology's password"};await this.handle(c,()=>e.runAll([d],cr))}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
-    context.settings,o=(0,lr.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=Xr(await(0,ur.readFile)(o,"utf8"),n),d=[`sentinel \
+    context.settings,o=(0,lr.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(await(0,ur.readFile)(o,"utf8"),n),d=[`sentinel \
     monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,ur.appendFile)(o,`
     ${d.join(`
     `)}
     `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],cr))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Ks.existsSync)((0,lr.join)(r.runDir,pv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var fv=2e3,Pp=2e3,zs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new H(
-    fv);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,
-    r=this.servers.link(e.plan.me);n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Pp)&&this.enqueue(()=>n.finishConversion()):await r?.request(["\
-    BGSAVE"],Pp)}};var Tp=1e4,mv=3e4,hv=3e4,yv=6e4;function Ip(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
-    why:l});if(i!==void 0&&n-i<yv)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
+    let{settings:r,clock:s}=this.context,o=!(0,Ks.existsSync)((0,lr.join)(r.runDir,sv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var ov=2e3,Ip=2e3,zs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new H(
+    ov);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,
+    r=this.servers.link(e.plan.me);n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ip)&&this.enqueue(()=>n.finishConversion()):await r?.request(["\
+    BGSAVE"],Ip)}};var kp=1e4,iv=3e4,av=3e4,dv=6e4;function _p(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
+    why:l});if(i!==void 0&&n-i<dv)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!o.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(l=>l.every(u=>u==="sentinel"||u===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<mv+r*hv?a("the local Sentinel has a stale master_down vote, and\
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<iv+r*av?a("the local Sentinel has a stale master_down vote, and\
      restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[g("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
-    starting"}}var Xs=class{constructor(e,n=Ip){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new H(Tp);tick(e){return this.schedule.startIfDue(
+    starting"}}var Xs=class{constructor(e,n=_p){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new H(kp);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
     r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
-    killSentinel()})}};function kp({plan:t,settings:e,clock:n,log:r},s,o,i){return new Xs({plan:t,log:r,killSentinel:i,now:()=>n.now(),get sentinelRuns(){return o()},async askVotes(a){
-    let d=s.link(t.nearest);if(!d)return;let c=f=>d.replyTo(["SENTINEL",f,e.masterName]),[l=null,u=null]=await Promise.all([c("MASTER"),c("SENTINELS")]),p=De(l).master.
-    flags.join(",")==="master";a({seesMasterUp:p,others:Wr(u).map(({flags:f})=>f)})}})}var Np=require("node:fs"),Cp=require("node:http");var _p=1e3,gv=1e3,Sv="/-/reload";function Lp({exporter:t},e){t&&!(0,Np.existsSync)(t.passwordsFile)&&Dp(t.passwordsFile,"{}",e)}var Qs=class{constructor(e,n,r,s){
-    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=_p&&(this.triedAt=e,s&&Dp(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+_p:1/0}fileContent(){let{
-    local:e,redisPort:n,sentinelPort:r}=this.settings,s=ft(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    o).flatMap(([a,d])=>{let{user:c,password:l}=F(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:Sv,timeout:gv,
-    agent:!1},s=await Kn((0,Cp.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Dp(t,e,n){
-    try{return Y(t,e),!0}catch{return n(B(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}var jp=require("node:net");function Fp(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
-    {host:r,port:s}:void 0}function $p({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var pa=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Bp(t,e){let n=new fa(t),r=e(n);if(n.problems.
-    length>0)throw new pa(n.problems);return r}var fa=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    killSentinel()})}};function Np({plan:t,settings:e,clock:n,log:r},s,o,i){return new Xs({plan:t,log:r,killSentinel:i,now:()=>n.now(),get sentinelRuns(){return o()},async askVotes(a){
+    let d=s.link(t.nearest);if(!d)return;let c=f=>d.replyTo(["SENTINEL",f,e.masterName]),[l=null,u=null]=await Promise.all([c("MASTER"),c("SENTINELS")]),p=Fe(l).master.
+    flags.join(",")==="master";a({seesMasterUp:p,others:Ur(u).map(({flags:f})=>f)})}})}var Cp=require("node:net");var ca=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Lp(t,e){let n=new la(t),r=e(n);if(n.problems.
+    length>0)throw new ca(n.problems);return r}var la=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>ua(s).length>0&&ua(s).every(vv),r=ua(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Fp(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    void 0:n}hosts(e){let n=s=>da(s).length>0&&da(s).every(cv),r=da(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Qd(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function ua(t){return t.split(" ").filter(e=>e!=="")}function vv(t){return(0,jp.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Wp(t){return Bp(t,wv)}function wv(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function da(t){return t.split(" ").filter(e=>e!=="")}function cv(t){return(0,Cp.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Dp(t){return Lp(t,lv)}function lv(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||o<u.length||t.problems.push(`${l} must name a host for ordinal ${o}, got ${u.length} host(s\
-    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...qd(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
+    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Ud(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
     text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
     port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has(
     "GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
     sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
     00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
     optional("STANDBY")==="no",mayRestore:t.has("RESTORE")&&t.oneOf("RESTORE",["yes","no"])==="yes",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="\
-    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:bv(t),exporter:Ev(t),tls:Rv(t),users:Mv(t),usersDir:t.has(
+    yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:uv(t),exporter:pv(t),tls:fv(t),users:hv(t),usersDir:t.has(
     "USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.
-    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function bv(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
-    void 0?"none":{file:e}}function Ev(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function Rv(t){
-    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:Av(t)}}function Av(t){
+    path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function uv(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===
+    void 0?"none":{file:e}}function pv(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function fv(t){
+    if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:mv(t)}}function mv(t){
     if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","pre\
-    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Mv(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
-    optional("DRILL_USER")}}function gt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}var Up=50,Hp=500,xv=3e3;function Vp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
+    fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function hv(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
+    optional("DRILL_USER")}}function gt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}var Fp=50,$p=500,yv=3e3;function jp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=ye(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Up)return{...h(l,"waiting for the replicas to join"),again:u+Up-i}}else{let m=(p??u)+
-    Hp,y=!1;for(let v of t.sentinels.values())y||=(D(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Gp(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return ma;if(b(t)?.role!=="master"){for(let y of i.values())if(D(y,o-Hp)?.failoverInProgress)return{...ma,needs:{own:50}};return ma}let{since:a,number:d}=e,
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Fp)return{...h(l,"waiting for the replicas to join"),again:u+Fp-i}}else{let m=(p??u)+
+    $p,y=!1;for(let v of t.sentinels.values())y||=(L(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Bp(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return ua;if(b(t)?.role!=="master"){for(let y of i.values())if(L(y,o-$p)?.failoverInProgress)return{...ua,needs:{own:50}};return ua}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>xv)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:v})=>l.filter(S=>S.leader===
+    void 0||o-a>yv)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:v})=>l.filter(S=>S.leader===
     y&&S.epoch===v).length>=N(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var ma=h({},"no promotion by a Sen\
-    tinel");var Ov=1e3,qp=1e4,Pv=2e3,Tv=6e5,Yp=500;function Kp(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(Iv,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+Ov;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return h(ha(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Yp};if(r.sentinels.filter(m=>!ae(t.sentinels.get(m),n)).
-    length>=N(r.sentinels.length))return h(ha(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=Tv;if(!u&&n-c>=qp)return h(ha(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
-    l>=Pv;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:qp/1e3,reason:"master-isolated"})]:void 0,again:Yp}}var Iv={};function ha(t,e=t.
-    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var pr=1500,kv=5e3,_v=1e3;function zp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:X(t,n.master,1.2*It);if(d&&Nv(d,n))return h({reason:"server-ex\
-    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&Lv(t))?_v:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
-    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?Cv(t,n):Zs;if(d&&d.server!=="unresponsive"&&!s)return Zs;
-    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Bn(c)&&!s;if(!(!l||D(t.sentinels.get(o.
-    nearest),i-pr)?.subjectivelyDown))return Zs;let p={sentinels:100,servers:500};if(l&&je(t.servers.get(W(t,n.master)??""))||!ya(t,n.epoch)){let{answered:m}=_(t,i-
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:W(t,n.master)})]}}var ua=h({},"no promotion by a Sen\
+    tinel");var gv=1e3,Wp=1e4,Sv=2e3,vv=6e5,Up=500;function Hp(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return h(wv,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+gv;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return h(pa(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Up};if(r.sentinels.filter(m=>!ae(t.sentinels.get(m),n)).
+    length>=N(r.sentinels.length))return h(pa(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=vv;if(!u&&n-c>=Wp)return h(pa(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    l>=Sv;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:Wp/1e3,reason:"master-isolated"})]:void 0,again:Up}}var wv={};function pa(t,e=t.
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var pr=1500,bv=5e3,Ev=1e3;function Vp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:X(t,n.master,1.2*Tt);if(d&&Rv(d,n))return h({reason:"server-ex\
+    ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&Mv(t))?Ev:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
+    phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?Av(t,n):Js;if(d&&d.server!=="unresponsive"&&!s)return Js;
+    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Wn(c)&&!s;if(!(!l||L(t.sentinels.get(o.
+    nearest),i-pr)?.subjectivelyDown))return Js;let p={sentinels:100,servers:500};if(l&&Be(t.servers.get(W(t,n.master)??""))||!fa(t,n.epoch)){let{answered:m}=_(t,i-
     pr),v=m<N(o.sentinels.length)?en(t,m):"Waiting for the Sentinels to agree";return h(void 0,`the master, server ${n.master}, does not reply. ${v}`,p)}return h({reason:"\
-    master-down"},"a quorum of the Sentinels considers the master down",p)}function Nv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.
-    coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}var Zs=h(void 0,"the master is up");function ya({sentinels:t,plan:e,now:n},r){let s=0;
-    for(let o of t.values()){let i=D(o,n-pr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Cv(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){
-    let o=D(s,r-pr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=ts(t,o.master)===void 0?0:kv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,
-    isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Zs}function Lv(t){let e=b(t);return e?.role!=="replica"?!1:Te(
+    master-down"},"a quorum of the Sentinels considers the master down",p)}function Rv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.
+    coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}var Js=h(void 0,"the master is up");function fa({sentinels:t,plan:e,now:n},r){let s=0;
+    for(let o of t.values()){let i=L(o,n-pr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Av(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){
+    let o=L(s,r-pr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=is(t,o.master)===void 0?0:bv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,
+    isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Js}function Mv(t){let e=b(t);return e?.role!=="replica"?!1:Ie(
     t).every(n=>{let r=O(t.servers.get(n),t.now-pr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}function fn({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":Jp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function Qp({kept:t,destroyed:e}){return`Keeps:    ${Xp(t)}
-    Replaces: ${Xp(e)}`}function Xp({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Jp(e)}, ${Dv(n)})`}function Jp(t){return t===1?"1 key":`${t} keys`}function Dv(t){
-    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function ga(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    The ${e.keys===void 0?"data":Yp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function qp({kept:t,destroyed:e}){return`Keeps:    ${Gp(t)}
+    Replaces: ${Gp(e)}`}function Gp({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Yp(e)}, ${xv(n)})`}function Yp(t){return t===1?"1 key":`${t} keys`}function xv(t){
+    return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function ma(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
     return`${fn({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
-    erver that has data."}function Zp(t,e){if(!t.promoteOrdered||nf(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
-    position?.epoch!==0||!Z(t).some(n)}function ef(t,e){let n=t.promoteOrdered&&!e.isPreparing?nf(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
-    let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function tf(t,{term:e},{term:n}){return n.master!==t&&
-    (n.forcedIn??0)>e.epoch}function nf(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return ga(e,Z(t),t.acceptsEmpty===!0||!x(t))}var Fv=2e3,$v=3e3,rf=1500;function va(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ge)=>Gv(ge,R,e)),
-    d=Zp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...Sa(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Cn([o,...s].map(({membership:R})=>R))),
+    erver that has data."}function Kp(t,e){if(!t.promoteOrdered||Qp(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
+    position?.epoch!==0||!Z(t).some(n)}function zp(t,e){let n=t.promoteOrdered&&!e.isPreparing?Qp(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
+    let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function Xp(t,{term:e},{term:n}){return n.master!==t&&
+    (n.forcedIn??0)>e.epoch}function Qp(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return ma(e,Z(t),t.acceptsEmpty===!0||!x(t))}var Ov=2e3,Pv=3e3,Jp=1500;function ya(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ge)=>Lv(ge,R,e)),
+    d=Kp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...ha(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Ln([o,...s].map(({membership:R})=>R))),
     l=[...Array(c).keys()].filter(R=>!s.some(ge=>ge.ordinal===R)),u=R=>(R===n.ordinal?o:X(t,R))?.server,[p]=[o,...s].map(({term:R})=>R).sort((R,ge)=>ge.epoch-R.epoch),
-    [f]=a,m=f!==void 0&&wa(f),y=Wv(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&jv(t,f,i))return fr(f?v:l);if(p?.epoch===
+    [f]=a,m=f!==void 0&&ga(f),y=kv(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&Tv(t,f,i))return fr(f?v:l);if(p?.epoch===
     0&&l.includes(0)&&u(0)!==void 0)return fr([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let R=`An\
     other server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not back. ${R}`}}
-    let w=a.find(R=>Qc(R,s)),P=p?.isWritable&&Bv(t,l);if(w&&(P||w===f&&m))return{choice:Sa(w),isCertain:!0};if(P)return Vv(s,f,l);let q=R=>!m&&u(R)==="loading",j=l.
-    filter(R=>q(R)||Uv(t,R,f,S,i));return j.length>0?fr(j):Hv(t,e,f,l)??{choice:Sa(f),isCertain:f===w}}function jv({now:t,incarnation:e},n,r){return t-r<Fv||V(e?.record)&&
-    n.position.epoch===0}function Bv({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!V(e?.record)}function Wv(t,e,n){let r=e?.master;if(!(r===
-    void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function Uv(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
-    ""),a=O(i,Math.max(s,o-rf)),d=wa(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
-    !ae(i,o)?je(i)&&!d:o-s<$v}function Hv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=xe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return fr(
-    s);if(!x(t)||wa(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=sf(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=_(
-    t,i-rf).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:fr(s)}if(o.
-    whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${Pe(s)}`:"All servers are empty. Restore a backup, or run promote \
-    --empty to start without data"}. ${jn}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
-    1e3} s`}}function wa({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function sf(t,{position:e},n){let r=({ordinal:c,term:l,position:{
-    file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Ln(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
-    "shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=Pe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?
-    ` Waiting for ${Pe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data \
-    file'`}}function Vv(t,e,n){let r=sf(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Pe(n)}`:"Dat\
-    a has been lost on at least one server"}. ${jn}`}}function fr(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
-    aiting for ${Pe(t)}, which may have the newest data`}}function Sa({ordinal:t,position:e}){return{master:t,position:e}}function Gv(t,e,{preferred:n,prompt:r}){let s=o=>Number(
-    o(t)??0)-Number(o(e)??0);return qv(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
-    ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function qv(t,e){if(t.stream&&t.stream.id===e.stream?.
+    let w=a.find(R=>sl(R,s)),P=p?.isWritable&&Iv(t,l);if(w&&(P||w===f&&m))return{choice:ha(w),isCertain:!0};if(P)return Cv(s,f,l);let G=R=>!m&&u(R)==="loading",$=l.
+    filter(R=>G(R)||_v(t,R,f,S,i));return $.length>0?fr($):Nv(t,e,f,l)??{choice:ha(f),isCertain:f===w}}function Tv({now:t,incarnation:e},n,r){return t-r<Ov||V(e?.record)&&
+    n.position.epoch===0}function Iv({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!V(e?.record)}function kv(t,e,n){let r=e?.master;if(!(r===
+    void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function _v(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
+    ""),a=O(i,Math.max(s,o-Jp)),d=ga(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
+    !ae(i,o)?Be(i)&&!d:o-s<Pv}function Nv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=Oe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return fr(
+    s);if(!x(t)||ga(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=Zp(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=_(
+    t,i-Jp).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:fr(s)}if(o.
+    whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${Te(s)}`:"All servers are empty. Restore a backup, or run promote \
+    --empty to start without data"}. ${Bn}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
+    1e3} s`}}function ga({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Zp(t,{position:e},n){let r=({ordinal:c,term:l,position:{
+    file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Dn(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
+    "shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=Te(i.map(({ordinal:c})=>c).sort()),d=n.length>0?
+    ` Waiting for ${Te(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data \
+    file'`}}function Cv(t,e,n){let r=Zp(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Te(n)}`:"Dat\
+    a has been lost on at least one server"}. ${Bn}`}}function fr(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
+    aiting for ${Te(t)}, which may have the newest data`}}function ha({ordinal:t,position:e}){return{master:t,position:e}}function Lv(t,e,{preferred:n,prompt:r}){let s=o=>Number(
+    o(t)??0)-Number(o(e)??0);return Dv(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
+    ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function Dv(t,e){if(t.stream&&t.stream.id===e.stream?.
     id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)
-    return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Ln(t.file,e.file):n||s(t)-
-    s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Yv=2e3,of=150,ba=10**15-1;function af(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=N(r.sentinels.length),c=_(t,i),l=w=>({...h(w,"requesting t\
-    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&ns(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Yv)return h(
-    {...e,outcome:"failed"},en(t,c.answered));if(Math.max(e.epoch,c.epoch)>=ba)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
-    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(q=>q.askedAt>=i||ae(q,s,of));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
-    max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||D(w,i)),
+    return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Dn(t.file,e.file):n||s(t)-
+    s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Fv=2e3,ef=150,Sa=10**15-1;function tf(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=N(r.sentinels.length),c=_(t,i),l=w=>({...h(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&as(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Fv)return h(
+    {...e,outcome:"failed"},en(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Sa)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(G=>G.askedAt>=i||ae(G,s,ef));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
+    max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||L(w,i)),
     f=u.filter(p).flatMap(({vote:w})=>w??[]),m=f.filter(({leader:w,epoch:P})=>w===o&&P===e.epoch).length;if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.
-    epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!ae(w,s,of));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
+    epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!ae(w,s,ef));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
     filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(P=>P.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return h(
-    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var Kv=300,df=1500,zv=200,cf=300,Xv=3e3,Qv={servers:200,sentinels:500},Jv=100;function lf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Tt(s);if(!d){
-    let{sealedSince:f=t.now}=e,y=t.now-f>=zv?Zv(t,e.election,n):e.election;return nw(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
-    void 0?r.add("election",tw(t,e,d)):e,u=zp(t,s,d,o,a),p=r.add("detection",u)??i??ew(t,d,o);return p?pf(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
-    l},u.why)}function Zv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=vi(n.ballot,[r,...ye(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
-    map(({ordinal:o})=>o)}}function ew(t,e,n){let r=e.master===n.ordinal?n:X(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
-    reason:"manual-promotion",isOwn:!0}:void 0}function tw(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var $v=300,nf=1500,jv=200,rf=300,Bv=3e3,Wv={servers:200,sentinels:500},Uv=100;function sf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Pt(s);if(!d){
+    let{sealedSince:f=t.now}=e,y=t.now-f>=jv?Hv(t,e.election,n):e.election;return qv(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
+    void 0?r.add("election",Gv(t,e,d)):e,u=Vp(t,s,d,o,a),p=r.add("detection",u)??i??Vv(t,d,o);return p?af(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
+    l},u.why)}function Hv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=yi(n.ballot,[r,...ye(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
+    map(({ordinal:o})=>o)}}function Vv(t,e,n){let r=e.master===n.ordinal?n:X(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
+    reason:"manual-promotion",isOwn:!0}:void 0}function Gv(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
     o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[W(t,o),W(t,e.oldMaster)];return{
-    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function nw(t,e,n,r){
-    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>pf(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=uf(t.now-e.sealedSince,
-    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=rw(t,e.sealedSince);return R?l(R):u("wa\
-    iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:df});let f=c?.master===s.ordinal?a:X(t,c?.master);
-    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!Fn(i))return u("writing the promise to the volume");let m=[a,...ye(
-    t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<Xv;if(y&&
-    d.coordinator===t.agentId&&S){let R=va(t,{...v,promises:vi(d,m)});if("choice"in R)return sw(t,e,y,R)}let E={...d,sizes:ff(t,a)},w=m.flatMap(({position:R,...ge})=>R?
-    [{...ge,position:R,ballot:E}]:[]),P=va(t,{...v,promises:w}),q=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!q)return u(P.waitsFor);
-    let j=y!==void 0&&!S||t.promoteOrdered&&!c&&!y;return l({reason:y?.reason??"election-stalled",isOwn:j,afterMs:j?0:df})}function rw({plan:t,now:e,promoteOrdered:n},r){
-    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function uf(t,e=!1){return e||
-    t>=Jv?Qv:{}}function sw(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[g("candidat\
-    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function pf(t,e,{
+    ...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",{to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function qv(t,e,n,r){
+    let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>af(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=of(t.now-e.sealedSince,
+    e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=Yv(t,e.sealedSince);return R?l(R):u("wa\
+    iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:nf});let f=c?.master===s.ordinal?a:X(t,c?.master);
+    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!$n(i))return u("writing the promise to the volume");let m=[a,...ye(
+    t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<Bv;if(y&&
+    d.coordinator===t.agentId&&S){let R=ya(t,{...v,promises:yi(d,m)});if("choice"in R)return Kv(t,e,y,R)}let E={...d,sizes:df(t,a)},w=m.flatMap(({position:R,...ge})=>R?
+    [{...ge,position:R,ballot:E}]:[]),P=ya(t,{...v,promises:w}),G=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!G)return u(P.waitsFor);
+    let $=y!==void 0&&!S||t.promoteOrdered&&!c&&!y;return l({reason:y?.reason??"election-stalled",isOwn:$,afterMs:$?0:nf})}function Yv({plan:t,now:e,promoteOrdered:n},r){
+    return t.ordinal===0||n?{reason:"first-start",isOwn:!0}:t.whenEmpty==="start"&&e-r>=t.whenEmptyAfter?{reason:"first-start"}:void 0}function of(t,e=!1){return e||
+    t>=Uv?Wv:{}}function Kv(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:W(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},i=[g("candidat\
+    e-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:r},"a master is chosen"),log:i}}function af(t,e,{
     member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(E,w)=>({
-    ...h({failover:{...e,attempt:u}},E,w),again:50}),f=aw(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,uf(i-u.since,s.isOwn));if(x(t)&&c>=1&&u.votes?.outcome!==
-    "won"){let E=iw(t,u,o);if(u=E.memory,u.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
-    els-report-wrong-master")return ow(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let y={epoch:m,coordinator:t.agentId,isWritable:x(t),sizes:ff(
+    ...h({failover:{...e,attempt:u}},E,w),again:50}),f=Qv(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,of(i-u.since,s.isOwn));if(x(t)&&c>=1&&u.votes?.outcome!==
+    "won"){let E=Xv(t,u,o);if(u=E.memory,u.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:u}}}}let m=u.votes?.epoch??c+1;if(a==="sentin\
+    els-report-wrong-master")return zv(t,e,u,m);if(s.isHeld)return p("waiting for a replica to catch up");let y={epoch:m,coordinator:t.agentId,isWritable:x(t),sizes:df(
     t,r)},v={epoch:m,reason:a,preferred:d,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt},S=[g("election-started",{epoch:m,reason:a})];return{...h({
-    failover:{...e,attempt:void 0,election:v},ballot:y},"a ballot is open"),log:S}}function ow({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
-    cf};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function iw(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=af(
-    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+cf*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
-    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function aw(t,{
+    failover:{...e,attempt:void 0,election:v},ballot:y},"a ballot is open"),log:S}}function zv({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+
+    rf};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
+    reason:r})]}}function Xv(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...h(e,`${a}`),again:50};let d=tf(
+    t,i,n),{epoch:c,outcome:l}=d.memory;if(l==="failed"){let f=r+rf*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}let u=l===
+    "outvoted"?{epoch:c,since:r}:d.memory,p=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:u,votedAt:p},why:a??d.why,again:d.again??1}}function Qv(t,{
     record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,l=Z(t).filter(({server:S})=>S!=="recovering"),u=({ordinal:S})=>S===c&&r!=="e\
-    lection-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:Kv*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
-    map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!p.includes(S)),m=a.strict||!x(t)||r==="sentinels-report-wrong-master";if(m&&!xe(p,a.servers.length))return`\
-    an election needs a majority of the agents. Waiting for ${Pe(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(dw(
+    lection-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:$v*l.filter(u).length))return"an election is about to start";if(t.promoteOrdered)return;let p=[n,...l].
+    map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!p.includes(S)),m=a.strict||!x(t)||r==="sentinels-report-wrong-master";if(m&&!Oe(p,a.servers.length))return`\
+    an election needs a majority of the agents. Waiting for ${Te(f)}`;if(m||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;if(Jv(
     t,n.ballot.epoch,i))return"the Sentinels have already promoted a server";let v=f.filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||ae(E,d))return!1;let w=O(
-    E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Pe(v)} has no agent`:void 0}function dw(t,e,n){let r=_(
-    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||ae(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function ff(t,e){let n=[e,
-    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>xe(r,o));return s.length>0?s:[e.size]}var St=250,cw=250,lw=1500,uw=500,Ea=1e3,pw=700,fw=5e3;function mf(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
-    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:eo(e),orders:[],needs:{},why:"no serv\
-    er"};if(a.role!=="master")return i.fenced?yf(e,"no longer master"):{memory:eo(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Sf(e):eo(e),orders:[],
-    needs:{},why:"a switchover is in progress"};if(i.fenced)return yw(t,e,a);let d=hw(t,a);if(d.replicas>=r.minReplicas)return{memory:eo(e),orders:[],needs:Ra,why:"\
-    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=Ra,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
-    c<St)return{memory:e,orders:[],needs:l,why:u,again:St-(s-c)};let p=o.unconfirmedSince??s,f=vw(t,p);return f>=N(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
-    saved:i},orders:[],needs:l,why:u,again:St}:s-p<cw||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:St},why:"\
-    too few replicas confirm writes; querying the Sentinels",again:50}:mw(t,e,f,"replicas-and-sentinel-majority-unreachable")}function mw({plan:t,now:e},{saved:n},r,s){
-    return{memory:{fence:{fencedAt:e},saved:{...n,fenced:!0}},orders:[],needs:hf,why:"isolated: writes are paused",log:[g("fenced",{replying:r,sentinels:t.sentinels.
-    length,reason:s})],again:200}}function hw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=uw)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<lw)return n;
-    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=Ea).length;return{askedAt:C(t)?.infoAt??-1/0,replicas:o}}var Ra={confirmed:St,own:1e3},hf={own:200,sentinels:200};
-    function yw(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-Ea>=o).length,d=Math.max(o+1,s-
-    Ea),c=_(t,d),l=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=gw(t,d)>=N(r.
-    sentinels.length),f=u!==void 0&&s-u>=fw&&!Sw(t,d);return l&&p||f?yf(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:u},saved:e.saved},
-    orders:[],needs:hf,why:"isolated: writes are paused",again:200}}function yf(t,e){return{memory:Sf(t),orders:[],needs:Ra,why:e,log:[g("fence-lifted")]}}function gw(t,e){
-    let n=Math.max(pw,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=D(s,e);(o!==void 0&&!gf(o)&&o.heardMs<=n||!o&&je(s)&&s.askedAt>=e)&&r++}return r}
-    function Sw(t,e){return[...t.sentinels.values()].some(n=>{let r=D(n,e);return r!==void 0&&gf(r)})}function gf({subjectivelyDown:t,objectivelyDown:e}){return t||
-    e}function vw(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function eo(t){return Object.
-    keys(t.fence).length===0?t:{...t,fence:{}}}function Sf({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var te={agents:2e3};function vt({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function wt({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function mn({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function at({phase:t}){
-    return t==="promoting"||t==="active"}function Aa({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
-    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function to(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Aa(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function hr(t,e=Number.
-    NEGATIVE_INFINITY){return mn(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||at(r.record)})}function vf(t){let{record:e,isSaving:n}=t.incarnation;return n?h(void 0,"writing the topology's phase to the volume",te):e?.phase==="receiving"?Ew(t,e):ww(t)?$(
-    {phase:"active"},"volume-in-use"):e?bw(t,e):!t.plan.hasServer||t.server.state==="waiting"?$({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",te)}function xa({
+    E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Te(v)} has no agent`:void 0}function Jv(t,e,n){let r=_(
+    t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||ae(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function df(t,e){let n=[e,
+    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Oe(r,o));return s.length>0?s:[e.size]}var St=250,Zv=250,ew=1500,tw=500,va=1e3,nw=700,rw=5e3;function cf(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    r.minReplicas===0)return h(e,"fencing is off in this topology");let a=b(t);if(!a)return h(Zs(e),"no server");if(a.role!=="master")return i.fenced?uf(e,"no longe\
+    r master"):h(Zs(e),"not master");if(!n)return h(i.fenced?ff(e):Zs(e),"a switchover is in progress");if(i.fenced)return iw(t,e,a);let d=sw(t,a);if(d.replicas>=r.
+    minReplicas)return h(Zs(e),"enough replicas confirm writes",wa);let{sentinelsRepliedAt:c}=o,l=wa,u="too few replicas confirm writes, but a majority of the Senti\
+    nels replies";if(c!==void 0&&s-c<St)return{memory:e,orders:[],needs:l,why:u,again:St-(s-c)};let p=o.unconfirmedSince??s,f=cw(t,p);return f>=N(r.sentinels.length)?
+    {memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,why:u,again:St}:s-p<Zv||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{
+    confirmed:0,sentinels:s-p,own:St},why:"too few replicas confirm writes; querying the Sentinels",again:50}:{...lf({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[
+    g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"replicas-and-sentinel-majority-unreachable"})]}}function lf(t){return{...h(t,"isolated: writes are p\
+    aused",ow),again:200}}function sw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=tw)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<ew)return n;let o=e.
+    replicas.filter(({online:i,lagMs:a})=>i&&a<=va).length;return{askedAt:C(t)?.infoAt??-1/0,replicas:o}}var wa={confirmed:St,own:1e3},ow={own:200,sentinels:200};function iw(t,e,n){
+    let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-va>=o).length,d=Math.max(o+1,s-va),c=_(t,d),l=c.answered===
+    0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=aw(t,d)>=N(r.sentinels.length),f=u!==void 0&&
+    s-u>=rw&&!dw(t,d);return l&&p||f?uf(e,"no longer isolated"):lf({fence:{fencedAt:o,replicasConnectedSince:u},saved:e.saved})}function uf(t,e){return{...h(ff(t),e,
+    wa),log:[g("fence-lifted")]}}function aw(t,e){let n=Math.max(nw,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=L(s,e);(o!==void 0&&!pf(o)&&o.heardMs<=
+    n||!o&&Be(s)&&s.askedAt>=e)&&r++}return r}function dw(t,e){return[...t.sentinels.values()].some(n=>{let r=L(n,e);return r!==void 0&&pf(r)})}function pf({subjectivelyDown:t,
+    objectivelyDown:e}){return t||e}function cw(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;
+    return n}function Zs(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function ff({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var re={agents:2e3};function Ut({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function vt({plan:t},e){return e?.
+    role==="replica"&&!t.servers.includes(e.master)}function hr({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function wt({phase:t}){
+    return t==="promoting"||t==="active"}function Ea({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
+    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Ra(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Ea(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function eo(t,e=Number.
+    NEGATIVE_INFINITY){return hr(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||wt(r.record)})}function mf(t){let{record:e,isSaving:n}=t.
+    incarnation;return n?h(void 0,"writing the topology's phase to the volume",re):e?.phase==="receiving"?pw(t,e):lw(t)?F({phase:"active"},"volume-in-use"):e?uw(t,e):
+    !t.plan.hasServer||t.server.state==="waiting"?F({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",re)}function Aa({incarnation:t}){let e=[t.record,
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!wt(n))}function lw({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function uw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
 immutable: true
 ---
 apiVersion: v1
@@ -1111,373 +1114,370 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-56c2eb56
+  name: development-agent-7b698a25
 data:
   agent.cjs.part2: |
-    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!at(n))}function ww({data:t,server:e,
-    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function bw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.
-    record),o=s.find(({phase:u})=>u==="active");if(o)return $({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!xa(t))return h(void 0,"no data is expec\
-    ted",te);let i=hr(t);if(i.length>0)return Ma(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
-    hasServer||n.ordinal!==0)return wf(t,e)??Ma("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return $({phase:"new",id:s.
-    find(({id:u})=>u!==void 0)?.id??r.unusedId},"proposed");let a=mn(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Ma(`the agents at ${a.join(
-    " ")} have not accepted the ID of the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=Ve(s);return $({phase:"\
-    receiving",id:e.id,load:c,hasReceived:!0,writer:l},"all-members-agree")}function Ew(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
-    at),o=s.length===mn(n).length,i=s.find(({id:d})=>d===e.id||o);if(i)return $(to(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[vt(t)??-1]??"")?.record;return a?.
-    phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...$({...e,load:a.load},"copying the load record"),log:[]}:wf(t,e)??h(void 0,
-    "receiving",te)}function wf(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||hr(t).length>0)return;let[r,s]=[n.load??
-    e.load,Ve([n,e])];return $({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function Ma(t){return h(void 0,t,te)}function $(t,e){return{
-    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:te,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var Rw=5e3,Aw=6e4;function bf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(hn,"no active server");if(n.isSaving)return h(
+    "active");if(o)return F({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Aa(t))return h(void 0,"no data is expected",re);let i=eo(t);if(i.length>0)
+    return ba(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return hf(
+    t,e)??ba("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return F({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
+    r.unusedId},"proposed");let a=hr(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return ba(`the agents at ${a.join(" ")} have not accepted the ID o\
+    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=Ge(s);return F({phase:"receiving",id:e.id,load:c,hasReceived:!0,
+    writer:l},"all-members-agree")}function pw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(wt),o=s.length===hr(n).length,i=s.find(
+    ({id:d})=>d===e.id||o);if(i)return F(Ra(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[Ut(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&
+    JSON.stringify(a.load)!==JSON.stringify(e.load)?{...F({...e,load:a.load},"copying the load record"),log:[]}:hf(t,e)??h(void 0,"receiving",re)}function hf(t,e){let n=t.
+    incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||eo(t).length>0)return;let[r,s]=[n.load??e.load,Ge([n,e])];return F({phase:"rece\
+    iving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ba(t){return h(void 0,t,re)}function F(t,e){return{memory:void 0,orders:[{do:"save-i\
+    ncarnation",record:t}],needs:re,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var fw=5e3,mw=6e4;function yf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(mn,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return V(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    hn,"the master has an ID for its data set");let c=e.askingSince??r,l=Te(t).map(i).find(Boolean),u=Te(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<Rw?h({askingSince:c},
-    "asking",te):{...$({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:hn}}if(!s.linkUp)return h(hn,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<Aw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(hn,"querying the master",te);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?Ve([o,c]):o.writer;return{...$({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:hn}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var hn={};var Ef=700,Mw=5e3,xw=10;function Rf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!Xt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
-    "master";if(Ow(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
+    mn,"the master has an ID for its data set");let c=e.askingSince??r,l=Ie(t).map(i).find(Boolean),u=Ie(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<fw?h({askingSince:c},
+    "asking",re):{...F({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:mn}}if(!s.linkUp)return h(mn,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<mw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(mn,"querying the master",re);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,l=c?.phase==="active"?Ge([o,c]):o.writer;return{...F({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:mn}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var mn={};var gf=700,hw=5e3,yw=10;function Sf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!Xt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    "master";if(gw(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
     !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
-    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Pw(t,e,n,s)}function Ow({results:t,
-    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Pw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:St},
-    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>xw){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
+    needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Sw(t,e,n,s)}function gw({results:t,
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Sw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:St},
+    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>yw){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
      waiting for the replicas to confirm a new write",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.sentinelsRepliedAt??-1/0),p=Math.
-    floor(Ef-(i-u));if(u<=(e.verifiedAt??-1/0)||p<St)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
-    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:Mw,number:f}],needs:d,why:"the lease is renewed"}}var Tw=350,
-    Iw=Ef+200,kw=3e3,yr=50,_w=10,Nw=200;function Af(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
-    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?es+yr:Tw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s<
-    o.renewedAt+d)return h({master:a,since:c},"the master is reachable",{lease:d});if(no(e))return h(e,"the master's node was reported as lost",Mf);if(e.probeResult)
-    return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<kw?h(e,"the master's lease is too new to be used for node loss detection"):Cw(
-    t,e,a,s-o.renewedAt,n)}function Cw(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c===
-    "done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=Nw).length;
-    if(r>=Iw&&l>=_w)return{memory:{...e,declaredLostAt:i},orders:[],needs:Mf,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.round(r),attempts:d.
+    floor(gf-(i-u));if(u<=(e.verifiedAt??-1/0)||p<St)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
+    verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:hw,number:f}],needs:d,why:"the lease is renewed"}}var vw=350,
+    ww=gf+200,bw=3e3,yr=50,Ew=10,Rw=200;function vf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
+    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?os+yr:vw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s<
+    o.renewedAt+d)return h({master:a,since:c},"the master is reachable",{lease:d});if(to(e))return h(e,"the master's node was reported as lost",wf);if(e.probeResult)
+    return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<bw?h(e,"the master's lease is too new to be used for node loss detection"):Aw(
+    t,e,a,s-o.renewedAt,n)}function Aw(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c===
+    "done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=Rw).length;
+    if(r>=ww&&l>=Ew)return{memory:{...e,declaredLostAt:i},orders:[],needs:wf,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.round(r),attempts:d.
     length})],again:yr};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<yr)return{...h(e,u),again:yr-(i-p)};let f=s(),m=o.sentinels[o.
-    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:yr}}var Mf={sentinels:50,
-    own:50};function no({declaredLostAt:t}){return t!==void 0}var Lw=1e3,xf=50,Of="the master's backlog no longer has the missed writes. Raise replicationBacklog";function Pf(t){let e=b(t);return x(t)?e?.role==="master"?"t\
-    he server stopped as the master":!e?.isOnDisk||e.loading||e.syncing||e.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or it\
-    s AOF was disabled":t.divergedRun===t.server.run?"a client had made the replica writable":Z(t).some(({server:r,canServe:s})=>r==="running"&&s)?void 0:"no other \
-    server kept running":"the topology was read-only"}function Tf(t,e){let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!Je(t))return{};let o=r;return n&&
-    e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+1<(e.backlogStart??1/0)&&(o=Of):o="the master has restarted, or has changed more than once\
-    , since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function gr(t,e){return e!==void 0&&Ze(t)&&b(t)?.linkDownMs===
-    1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function If(t,e){let n=b(
-    t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(ro(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has overwritten \
-    the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[g("full-\
-    sync-needed",{},Of)];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(e,"waiting for the first \
-    sync",{own:xf});let o=t.now-s>=Lw,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:xf}),orders:i}}var kf=100,yn=1e3,Nf=200,Dw=50,Fw=1e4,$w=2,jw=.7,_f=2500;function Cf(t,e,n){let r=b(t);return r?r.role==="master"?Bw(t,e,r,n):Uw(t,e,r):{memory:{maintenance:e.maintenance.
-    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},saved:e.saved},orders:[],needs:{own:Nf},why:"no server is running"}}function Bw(t,{maintenance:e,
-    saved:n},r,s){let o=[],i=[],a=Lf(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(g("priority",
-    {value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&o.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let p=s,f=d&&
-    Be(t)-d.at>=yn*jw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
-    Fw,S=!d||d.epoch!==p||y||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:p,offset:r.offset,
-    id:t.incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+$w,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"\
-    master",file:a.holds,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Ww(t)?Dw:yn;return{memory:l,orders:o,needs:{own:yn,sentinels:u},why:c,log:i}}function Ww({
-    now:t,plan:e,sentinels:n}){let r=D(n.get(e.nearest),t-_f);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=D(s,t-_f);return o!==void 0&&o.epoch<r.epoch})}
-    function Uw(t,{maintenance:e,saved:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?yn:Nf,nearest:yn},{raisedAt:c}=e,l=n.restart?.substitute==="s\
-    napshot"&&!kt(r,t.plan.me),u=gr(t,n.restart)&&!l,p=Lf(t.plan,e,u?{...r,isOnDisk:!0}:r,i);return s.push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-pro\
-    mote"}),r.priority===0&&(c===void 0||Be(t)-c>=yn/2)&&(s.push({do:"set-priority",value:kf}),o.push(g("priority",{value:kf,reason:"in-sync"})),c=t.now)),{memory:{
-    maintenance:{role:"replica",file:p.holds,raisedAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:s,needs:d,why:i?"replica in sync":"replica not in syn\
-    c",log:o}}function Lf({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e===
-    "copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],
-    holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Hw=2e3,Vw={own:0,servers:0};function Ht({observed:t,nextNumber:e},n){let r=e();return{...Ge({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Ne({observed:t,receivedAt:e},n,r){return t.now-e<Hw?Ge({},r):k(n,r)}function Ge(t,e){return{memory:t,orders:[],needs:Vw,why:e,again:20}}function k({
+    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:yr}}var wf={sentinels:50,
+    own:50};function to({declaredLostAt:t}){return t!==void 0}var Mw=5e3,Ef=1500,xw=500;function Rf(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(no,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
+    if(i>=r.since&&s-i<Mw)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(no,`${o.fault}`);let a=n&&Ow(t,n),d=o.there&&o.fault!==void 0&&
+    n?.choice?.position.epoch!==0;if(!n||!(Ot(n)&&!d||a!==void 0||!x(t)))return{...h(no,Ma,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-Ef);
+    if(a!==void 0&&o.snapshot&&!c&&s-r.since<xw)return{...h(no,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:Tw(t,c),
+    p=yt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
+    fault&&`damaged-file (${o.fault})`},m=[Ot(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",{},u)),{...h(
+    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Ma="there is no master yet",no={};function Ow(t,e){let n=Pt(e)?.master,r=W(t,n);if(r===void 0||
+    n===e.ordinal)return;let s=O(t.servers.get(r),t.now-Ef);return X(t,n)?.isLeading||s?.role==="master"?r:void 0}var Pw=1e3,bf=50,Af="the master's backlog no longe\
+    r has the missed writes. Raise replicationBacklog";function Mf(t){let e=b(t);return x(t)?e?.role==="master"?"the server stopped as the master":!e?.isOnDisk||e.loading||
+    e.syncing||e.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client\
+     had made the replica writable":Z(t).some(({server:r,canServe:s})=>r==="running"&&s)?void 0:"no other server kept running":"the topology was read-only"}function Tw(t,e){
+    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!yt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
+    1<(e.backlogStart??1/0)&&(o=Af):o="the master has restarted, or has changed more than once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?
+    "nothing":void 0,whyFullSync:o}}function gr(t,e){return e!==void 0&&Je(t)&&b(t)?.linkDownMs===1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&
+    e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function xf(t,e){let n=b(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(ro(t,
+    e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has overwritten the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is\
+     enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[g("full-sync-needed",{},Af)];return{...h({substitute:"nothing"},"receiving \
+    a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:bf});let o=t.now-s>=Pw,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,
+    enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:bf}),orders:i}}var Of=100,hn=1e3,Tf=200,Iw=50,kw=1e4,_w=2,Nw=.7,Pf=2500;function If(t,e,n){let r=b(t);if(!r){let s=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,
+    role:void 0,file:void 0};return h({maintenance:s,saved:e.saved},"no server is running",{own:Tf})}return r.role==="master"?Cw(t,e,r,n):Dw(t,e,r)}function Cw(t,{maintenance:e,
+    saved:n},r,s){let o=[],{orders:i,holds:a}=kf(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("priority",{value:0,
+    reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let p=s,f=d&&We(t)-d.at>=
+    hn*Nw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=kw,S=!d||
+    d.epoch!==p||y||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(i.push({do:"mark",epoch:p,offset:r.offset,id:t.
+    incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+_w,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"mast\
+    er",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Lw(t)?Iw:hn;return{memory:l,orders:i,needs:{own:hn,sentinels:u},why:c,log:o}}function Lw({now:t,
+    plan:e,sentinels:n}){let r=L(n.get(e.nearest),t-Pf);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=L(s,t-Pf);return o!==void 0&&o.epoch<r.epoch})}function Dw(t,{
+    maintenance:e,saved:n},r){let s=[],o=r.linkUp&&!r.syncing&&!r.loading,a={own:o?hn:Tf,nearest:hn},{raisedAt:d}=e,c=n.restart?.substitute==="snapshot"&&!It(r,t.plan.
+    me),u=gr(t,n.restart)&&!c?{...r,isOnDisk:!0}:r,{orders:p,holds:f}=kf(t.plan,e,u,o);return o&&(t.promoteOrdered&&p.push({do:"forget-promote"}),r.priority===0&&(d===
+    void 0||We(t)-d>=hn/2)&&(p.push({do:"set-priority",value:Of}),s.push(g("priority",{value:Of,reason:"in-sync"})),d=t.now)),{memory:{maintenance:{role:"replica",file:f,
+    raisedAt:d},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:p,needs:a,why:o?"replica in sync":"replica not in sync",log:s}}function kf({persistent:t},{file:e},n,r){
+    let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],
+    holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:["incomplete","outdated"].map(a=>({
+    do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Fw=2e3,$w={own:0,servers:0};function Ht({observed:t,nextNumber:e},n){let r=e();return{...qe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Ce({observed:t,receivedAt:e},n,r){return t.now-e<Fw?qe({},r):k(n,r)}function qe(t,e){return{memory:t,orders:[],needs:$w,why:e,again:20}}function k({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}function Df(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return k(e,"This pod's topology has no 'backup'\
+    one",log:n}}function _f(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return k(e,"This pod's topology has no 'backup'\
      setting.");if(V(r))return k(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return k(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return k(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=Z(n).filter(({server:m})=>m!=="recover\
-    ing");if(d.some(({isLeading:m})=>m))return k(e,"Another server is the master or the head.");if(!xe([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Ne(
-    t,e,"A restore needs a majority of the servers.");let c=O(C(n),s);if(!c&&n.server.state==="running")return Ne(t,e,"The server does not reply.");let l=c?.loading?
+    ing");if(d.some(({isLeading:m})=>m))return k(e,"Another server is the master or the head.");if(!Oe([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Ce(
+    t,e,"A restore needs a majority of the servers.");let c=O(C(n),s);if(!c&&n.server.state==="running")return Ce(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=so(e.keys,l);if(u)return k(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...$(Bf(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Ff(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?te:void 0);if(!e||n)return s;let i=Pa(t).filter(c=>V(c)&&c.id!==e.id).find(c=>Gw(t,c)||Wf(t,c));if(i)return $(Bf(e,i),"restore-joined");let a=V(e)?
-    e.load?.replaces:void 0,d=a&&qw(t,a);return!d||d.id===e.id||V(d)?s:$({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function $f(t){let{record:e,peers:n}=t.
+    ...F(Df(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Nf(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?re:void 0);if(!e||n)return s;let i=Oa(t).filter(c=>V(c)&&c.id!==e.id).find(c=>jw(t,c)||Ff(t,c));if(i)return F(Df(e,i),"restore-joined");let a=V(e)?
+    e.load?.replaces:void 0,d=a&&Bw(t,a);return!d||d.id===e.id||V(d)?s:F({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Cf(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function jf({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
-    missed:r}}}function Oa({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Bf(t,{id:e,load:n}){
-    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Pa({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function Gw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[vt(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Wf(t,{id:e,phase:n}){return Pa(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function qw(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Pa(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Wf(t,d));let o=r?.term;if(o?.master===
+    peers:r}}}function Lf({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    missed:r}}}function xa({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Df(t,{id:e,load:n}){
+    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Oa({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
+    record??[])}function jw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[Ut(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Ff(t,{id:e,phase:n}){return Oa(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Bw(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Oa(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Ff(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function Uf(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
-    return k(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=O(C(n),o);if(!l||l.loading)return Ne(t,e,"The head is not running, \
-    or is loading its data.");let u=so(e.keys,Ta(r)||l.keys);return u||i===void 0?k(e,u):Ht(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
-    if(a===void 0)return Ge(s,"keeping the dump");if(a!=="done")return k(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
-    d.replaces.dump||!V(r))return k(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...$({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function so(t,e){return fn({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Ta(t){return V(t)?t.load?.replaces?.keys:0}var Yw=2e3,Vf=1500;function Ia({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Gf(t,e){let{plan:n,now:r,server:s,
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function $f(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    return k(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=O(C(n),o);if(!l||l.loading)return Ce(t,e,"The head is not running, \
+    or is loading its data.");let u=so(e.keys,Pa(r)||l.keys);return u||i===void 0?k(e,u):Ht(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    if(a===void 0)return qe(s,"keeping the dump");if(a!=="done")return k(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
+    d.replaces.dump||!V(r))return k(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...F({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
+    function so(t,e){return fn({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Pa(t){return V(t)?t.load?.replaces?.keys:0}var Ww=2e3,Bf=1500;function Ta({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Wf(t,e){let{plan:n,now:r,server:s,
     data:o,promoteOrdered:i}=t,a=S=>({...h(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
     "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
-    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=tl(n.
-    ordinal,n.servers.length,c),u=d?0:Ia(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Vf);if(S.answered<N(n.sentinels.length))return a(en(t,S.answered));c.
-    some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Yw&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
-    lost its record, so the agent needs a report from every other server. It is waiting for ${Pe(l)}. ${jn}`);let m=nl(c,u),y=[{do:"save-record",record:m}];i&&y.push(
+    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=dl(n.
+    ordinal,n.servers.length,c),u=d?0:Ta(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Bf);if(S.answered<N(n.sentinels.length))return a(en(t,S.answered));c.
+    some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Ww&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
+    lost its record, so the agent needs a report from every other server. It is waiting for ${Te(l)}. ${Bn}`);let m=cl(c,u),y=[{do:"save-record",record:m}];i&&y.push(
     {do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:y,log:[g("record-created",{epoch:m.term.epoch,reason:v})]}}
-    function qf(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Vf,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=(j=-1)=>j>i.epoch||d&&j===
-    i.epoch;if(n.strict||!x(t))return Hf;let l=_(t,a),u=ts(t,l.master);if(!c(l.epoch)||l.epoch>=ba||u===void 0)return D(t.sentinels.get(n.nearest),a)?Hf:Kw;let p={sentinels:100,
-    servers:100,own:100},f=W(t,u),{epoch:m}=l,y=l.votes>=N(n.sentinels.length)&&O(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:j})=>j.epoch===
-    m&&j.master===u);if(!y&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,E]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
-    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:Jr(S),position:Nn(o,n.ordinal,{run:E,info:S})??_n(o,n.ordinal,Un(t))}:
-    void 0,q={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Oe,epoch:m},term:q,joinedWith:P},`adopting the master\
-     ${f}`)}var Hf=h(void 0,"the Sentinels report no newer master"),Kw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var zw=100,Xw=500,Qw=1e3;function Yf(t,e,n,r,s){let{now:o,plan:i}=t,a=Zw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
-    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Be(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    Na(t,d,a.role);if(l&&ka(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&eb(t,d,n)){let m=a.changedAt??o;if(ka(n,a.role)&&o-m<i.
-    failoverTimeout||!tb(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=Jw(t,n,r);if(u)return h(a,u);
+    function Uf(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Bf,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=($=-1)=>$>i.epoch||d&&$===
+    i.epoch;if(n.strict||!x(t))return jf;let l=_(t,a),u=is(t,l.master);if(!c(l.epoch)||l.epoch>=Sa||u===void 0)return L(t.sentinels.get(n.nearest),a)?jf:Uw;let p={sentinels:100,
+    servers:100,own:100},f=W(t,u),{epoch:m}=l,y=l.votes>=N(n.sentinels.length)&&O(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:$})=>$.epoch===
+    m&&$.master===u);if(!y&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,E]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
+    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:rs(S),position:Cn(o,n.ordinal,{run:E,info:S})??Nn(o,n.ordinal,Hn(t))}:
+    void 0,G={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Pe,epoch:m},term:G,joinedWith:P},`adopting the master\
+     ${f}`)}var jf=h(void 0,"the Sentinels report no newer master"),Uw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Hw=100,Vw=500,Gw=1e3;function Hf(t,e,n,r,s){let{now:o,plan:i}=t,a=Yw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(We(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
+    _a(t,d,a.role);if(l&&Ia(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Kw(t,d,n)){let m=a.changedAt??o;if(Ia(n,a.role)&&o-m<i.
+    failoverTimeout||!zw(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=qw(t,n,r);if(u)return h(a,u);
     let p=n.kind==="follower"?W(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function Jw(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return X(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function Zw({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Xw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function qw(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return X(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function Yw({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Vw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+zw}}function eb(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!kt(e,s)&&!Na(t,e,n)}function tb(t,e,n){let r=Math.max(n,t.now-Qw),s=_(t,
-    r);return s.answered>=N(t.plan.sentinels.length)&&s.epoch<=e&&!ns(t,r)}function _a(t,e){return t.pending===void 0&&ka(e,t.role)}function Kf(t,e,n){let r=b(t);if(!(!r||
-    r.loading||!_a(e,n)))return Be(t)>=(e.since??1/0)&&Na(t,r,n)?r:void 0}function Na(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":kt(e,t.plan.me)}function ka(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
-    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var nb=100;function zf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ye(t);if(o.length<r.size&&rl(s,[...r.values()].map(({report:u})=>u)))return;
-    let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Si(i,a),c=u=>u.choice&&Dn(u.ballot,d),l=c(e)?
-    e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Xf(t,e,n,r,s){if(!n)return sb(t,e,s);let{
-    ballot:o,choice:i,record:a}=n,d=ob(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",ib(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?
-    {...d,staysMaster:!0}:d,p=s.add("role",Yf(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?ab(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",db(t,n,e.scan,
-    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:_n(a,-1,Un(t)).file});let y=s.add("adoption",qf(t,n)),v=t.isSavingRecord?void 0:y??cb(t,n,u,f);v&&s.add("record",
-    lb(t,a,v));let S=pb(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&_a(p,u),P=i!==void 0&&Pt(n)&&(!f||Zr(f,i.position)),q={ordinal:n.ordinal,
-    size:n.size,address:t.plan.me,server:S,canServe:fb(t,r),ballot:o,position:Fn(n)&&rb(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
-    E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&ub(t,a)},{replaced:j}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:j,isDeposed:c,report:Qf(
-    q,e.report)}}function rb(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function sb(t,e,n){
-    if(t.server.state==="absent")return e;n.add("recovery",Gf(t,n.nextNumber));let r=t.epochRecord?0:Ia(t),s=e.report?.ballot===Oe&&e.report.term.epoch===r,o={ordinal:t.
-    plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Oe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Gc,
-    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Oe,role:{},report:Qf(o,e.report)}}function ob(t,e){let n=Xc(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
-    return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||kt(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
-    sealed",epoch:n.epoch,staysMaster:!1}}function ib(t,e,n){let{now:r,plan:s}=t;if(Pt(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Tt(e);if(!o||
+    pending:void 0,since:t+Hw}}function Kw(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!It(e,s)&&!_a(t,e,n)}function zw(t,e,n){let r=Math.max(n,t.now-Gw),s=_(t,
+    r);return s.answered>=N(t.plan.sentinels.length)&&s.epoch<=e&&!as(t,r)}function ka(t,e){return t.pending===void 0&&Ia(e,t.role)}function Vf(t,e,n){let r=b(t);if(!(!r||
+    r.loading||!ka(e,n)))return We(t)>=(e.since??1/0)&&_a(t,r,n)?r:void 0}function _a(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":It(e,t.plan.me)}function Ia(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var Xw=100;function Gf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ye(t);if(o.length<r.size&&ll(s,[...r.values()].map(({report:u})=>u)))return;
+    let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hi(i,a),c=u=>u.choice&&Fn(u.ballot,d),l=c(e)?
+    e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function qf(t,e,n,r,s){if(!n)return Jw(t,e,s);let{
+    ballot:o,choice:i,record:a}=n,d=Zw(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",eb(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?
+    {...d,staysMaster:!0}:d,p=s.add("role",Hf(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?tb(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",nb(t,n,e.scan,
+    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Nn(a,-1,Hn(t)).file});let y=s.add("adoption",Uf(t,n)),v=t.isSavingRecord?void 0:y??rb(t,n,u,f);v&&s.add("record",
+    sb(t,a,v));let S=ib(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&ka(p,u),P=i!==void 0&&Ot(n)&&(!f||ss(f,i.position)),G={ordinal:n.ordinal,
+    size:n.size,address:t.plan.me,server:S,canServe:ab(t,r),ballot:o,position:$n(n)&&Qw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
+    E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&ob(t,a)},{replaced:$}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:$,isDeposed:c,report:Yf(
+    G,e.report)}}function Qw(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function Jw(t,e,n){
+    if(t.server.state==="absent")return e;n.add("recovery",Wf(t,n.nextNumber));let r=t.epochRecord?0:Ta(t),s=e.report?.ballot===Pe&&e.report.term.epoch===r,o={ordinal:t.
+    plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Pe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Jc,
+    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Pe,role:{},report:Yf(o,e.report)}}function Zw(t,e){let n=rl(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
+    return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||It(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
+    sealed",epoch:n.epoch,staysMaster:!1}}function eb(t,e,n){let{now:r,plan:s}=t;if(Ot(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Pt(e);if(!o||
     o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=_(t,i.at),c=a>=o.epoch&&d>=N(s.sentinels.length),
-    l=r-i.at;if(!c&&l<nb&&!i.hasRedirected){let p={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for the announcement",p),again:20}}let u={
-    staysMaster:!1,replaced:{...i,hasRedirected:!0}};return{...h(u,"redirecting the clients"),again:10}}function ab(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{record:i,
-    ordinal:a}=e,{state:d,run:c}=t.server,l=_n(i,a,Un(t));if(d==="waiting")return Oa(t,l);let u=Kf(t,n,r);if(!(!u||c===void 0||o||Ze(t)&&!s))return Oa(t,Nn(i,a,{run:c,
-    info:u})??l)}function db(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.
+    l=r-i.at;if(!c&&l<Xw&&!i.hasRedirected){let p={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for the announcement",p),again:20}}let u={
+    staysMaster:!1,replaced:{...i,hasRedirected:!0}};return{...h(u,"redirecting the clients"),again:10}}function tb(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{record:i,
+    ordinal:a}=e,{state:d,run:c}=t.server,l=Nn(i,a,Hn(t));if(d==="waiting")return xa(t,l);let u=Vf(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return xa(t,Cn(i,a,{run:c,
+    info:u})??l)}function nb(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.
     some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();return{...h({number:i,
-    sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function cb(t,e,n,r){if(n.kind!=="sealed")return el(e);let{plan:s,server:o}=t,i=b(t),a=zc(
-    e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Ze(t)?wi(e,d):Jc(e,d,s.strict&&s.syncsWrites)??wi(e,d)}function lb(t,e,n){let{
-    plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(tf(r.ordinal,e,n)&&n.joinedWith?.position.epoch&&a.push({do:"keep-files",folder:`replaced-in-epoc\
+    sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function rb(t,e,n,r){if(n.kind!=="sealed")return al(e);let{plan:s,server:o}=t,i=b(t),a=nl(
+    e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Je(t)?gi(e,d):ol(e,d,s.strict&&s.syncsWrites)??gi(e,d)}function sb(t,e,n){let{
+    plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(Xp(r.ordinal,e,n)&&n.joinedWith?.position.epoch&&a.push({do:"keep-files",folder:`replaced-in-epoc\
     h-${o}`}),n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(g(c,{newMaster:W(t,i),epoch:o}))}else if(n.
     term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});
     let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{
-    phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function ub(t,e){let[n,{run:r}]=[
-    b(t),t.server];return!n?.linkUp||r===void 0?!1:Nn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function pb(t){let{server:e,now:n,data:r}=t;return e.state===
-    "waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":ol(t)?Be(t)<e.since?"loading":"down":t.busySince!==void 0?rs(t)?"busy":"unrespon\
-    sive":ae(C(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function fb(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===
-    !1;return!e&&!s&&!t.isGatewayDown}function Qf(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var mb=6e3,Jf=1e4,hb=500;function Zf(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(em,"no server");let a=Ca(t,e),d=b(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=hb||!c&&a.pausedAt!==
+    phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function ob(t,e){let[n,{run:r}]=[
+    b(t),t.server];return!n?.linkUp||r===void 0?!1:Cn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function ib(t){let{server:e,now:n,data:r}=t;return e.state===
+    "waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":pl(t)?We(t)<e.since?"loading":"down":t.busySince!==void 0?ds(t)?"busy":"unrespon\
+    sive":ae(C(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function ab(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===
+    !1;return!e&&!s&&!t.isGatewayDown}function Yf(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var db=6e3,Kf=1e4,cb=500;function zf(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Xf,"no server");let a=Na(t,e),d=b(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=cb||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"?o.downAfter+mb:Math.max(Jf,o.grace-Jf),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:y,
-    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var em={mayBePaused:!1};function Ca({results:t,
-    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:em}var yb=1500,gb="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
-     the other site is gone for good",Sb="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function tm(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:ye(t).some(({ballot:o})=>!o.isWritable)}function nm(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",te);if(!e||e.phase==="new"||n)return r;let s=vb(t,e),o=Ve([e,...s]);if(!o||o===e.
-    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===at(e)||a&&V(d)?{...$({...e,writer:o},i),log:[]}:a?$(to(t,e,d),i):
-    $(La(e,o),i)}function vb(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=ye(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function rm(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!wb(t,a.record)),s=Ve([e,...r.map(([,a])=>a.record)]),o=a=>!s||!at(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function wb({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function sm(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !$t(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,gb),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Te(t).some(i=>O(t.servers.get(i),s-yb)))return{...h(e,Sb,{servers:200}),again:100}}function om(t){return t.order==="writer"||t.order==="allow\
-    -start"}function im(t,e){return!(e.order==="writer"&&!$t(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
-    iter"?bb(t,e):k(e)}function bb(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(uu(s,r.writer))return k(e);if(!pu(s,r.writer))return k(e,"The role of \
-    the topology was changed by another request.");if(V(r)&&o!=="fenced")return k(e,Ms);let i=d=>({...$(d,`role-${o}`),memory:{}});if(r.phase==="active")return o===
-    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:La(r,s));let a=$t(s)?n.isHead:o!=="active";return r.phase!=="r\
-    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?Eb(t,e)??i({...Sr(n,r),writer:s}):r.load?.replaces?i(La(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function Eb(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=O(C(n),r.command?.sentAt??
-    s);if(!(i?.master===o&&!i.loading))return r.command?Ge(r,"detaching from the bridge"):!i||i.loading?Ne(t,e,"The head is not running, or is loading its data."):Ht(
-    t,a=>({do:"set-feeder",number:a}))}function La({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function Sr({epochRecord:t},e){let n=e.writer&&fu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var Rb=4e3,cm="The head has no link to the feeder (the process that imports data).";function lm(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Rb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    unpause",number:p}]};let m=n==="fenced"?o.downAfter+db:Math.max(Kf,o.grace-Kf),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:m,drains:y,
+    number:p}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:v,again:100}}var Xf={mayBePaused:!1};function Na({results:t,
+    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Xf}var lb=1500,ub="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if\
+     the other site is gone for good",pb="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Qf(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:ye(t).some(({ballot:o})=>!o.isWritable)}function Jf(t){
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",re);if(!e||e.phase==="new"||n)return r;let s=fb(t,e),o=Ge([e,...s]);if(!o||o===e.
+    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===wt(e)||a&&V(d)?{...F({...e,writer:o},i),log:[]}:a?F(Ra(t,e,d),i):
+    F(Ca(e,o),i)}function fb(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=ye(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Zf(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!mb(t,a.record)),s=Ge([e,...r.map(([,a])=>a.record)]),o=a=>!s||!wt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function mb({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function em(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !$t(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,ub),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Ie(t).some(i=>O(t.servers.get(i),s-lb)))return{...h(e,pb,{servers:200}),again:100}}function tm(t){return t.order==="writer"||t.order==="allow\
+    -start"}function nm(t,e){return!(e.order==="writer"&&!$t(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
+    iter"?hb(t,e):k(e)}function hb(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(Hu(s,r.writer))return k(e);if(!Vu(s,r.writer))return k(e,"The role of \
+    the topology was changed by another request.");if(V(r)&&o!=="fenced")return k(e,_s);let i=d=>({...F(d,`role-${o}`),memory:{}});if(r.phase==="active")return o===
+    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Ca(r,s));let a=$t(s)?n.isHead:o!=="active";return r.phase!=="r\
+    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?yb(t,e)??i({...Sr(n,r),writer:s}):r.load?.replaces?i(Ca(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function yb(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=O(C(n),r.command?.sentAt??
+    s);if(!(i?.master===o&&!i.loading))return r.command?qe(r,"detaching from the bridge"):!i||i.loading?Ce(t,e,"The head is not running, or is loading its data."):Ht(
+    t,a=>({do:"set-feeder",number:a}))}function Ca({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function Sr({epochRecord:t},e){let n=e.writer&&Gu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    epoch,writer:n}}var gb=4e3,om="The head has no link to the feeder (the process that imports data).";function im(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=gb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?k(i):{...h({},"promoting",{nearest:10}),
-    again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return k(i);if(!t.isHead&&vt(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return Ge({},"becoming the head");let c=Ab(t,s,r);if(c)return k(i,c);let l=xb({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?k(i,"The order timed out."):l}function Ab(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?Mb(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:mu)}function Mb(t,e,n){if(e.
+    again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return k(i);if(!t.isHead&&Ut(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
+    riter"&&i.writer.migration))return qe({},"becoming the head");let c=Sb(t,s,r);if(c)return k(i,c);let l=wb({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?k(i,"The order timed out."):l}function Sb(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?vb(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:qu)}function vb(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
-     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>at(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=$t(s)?s:void 0,{servers:i}=t.plan,a=hr(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>wt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
+    import would replace.`;let{writer:s}=e,o=$t(s)?s:void 0,{servers:i}=t.plan,a=eo(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(V(e))return n.order==="attach"&&!n.discard?
-    Ms:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&Ui(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Ui(s)}.`}function xb(t,e){
-    if(om(e))return im(t,e);switch(e.order){case"attach":return Ob(t,e);case"record":return Pb(t,e);case"promote":return Tb(t,e);case"restore":return Df(t,e);case"r\
-    eplace":return Uf(t,e)}}function Ob(t,e){let{record:n}=t;if($t(n.writer)&&!V(n))return am(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    _s:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
+    ndby, and only the other site's data set.";if(n.order==="promote"&&Gi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Gi(s)}.`}function wb(t,e){
+    if(tm(e))return nm(t,e);switch(e.order){case"attach":return bb(t,e);case"record":return Eb(t,e);case"promote":return Rb(t,e);case"restore":return _f(t,e);case"r\
+    eplace":return $f(t,e)}}function bb(t,e){let{record:n}=t;if($t(n.writer)&&!V(n))return rm(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return k(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return mm(n,{source:r,state:"loading"});return um(t,e)??am(t,e)}function um(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
-    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Te(n).filter(u=>!o.has(u)),a=O(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
-    a.replicas.some(p=>p.address===u),c=Te(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!V(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return Ne(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function am(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
-    command){let d=O(C(n),t.receivedAt);return!d||d.loading?Ne(t,e,"The head is not running, or is loading its files."):Ht(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
-    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?k(e,"The head did not accept REPLICAOF."):i==="done"&&wt(n,O(C(n),r.command.sentAt))?
-    k(e):Ge(r,"attaching")}function Pb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(fm(r,e.load))===JSON.stringify(r))return um(t,e)??k(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=O(C(n),s);if(!o||!Da(o))return Ne(t,e,cm)}return mm(r,e.load)}function Tb(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return k(e,"The load is not complete.");if(!s.command){let l=O(C(n),o),u=l&&Da(l)?dm(n,l,e.offset,o):cm;if(u)return Ne(
-    t,e,u);let p=so(l?.keys??0,Ta(r));return p?k(e,p):Ht(t,f=>({do:"set-feeder",number:f}))}let i=O(C(n),s.command.sentAt);if(!i||wt(n,i))return Ge(s,"detaching fro\
-    m the feeder");let a=dm(n,i,e.offset,o);if(a)return k(e,a);let d=jf(n,r.load,pm(n,i,e.offset,o)),c=Sr(n,{...r,load:d,promotedOffset:e.offset});return{...$(c,"fe\
-    eder-request"),memory:s}}function dm(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=pm(t,e,n,
-    r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function pm(t,e,n,r){return Te(t).filter(
-    o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!Da(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function Da({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function fm(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function mm(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:fm(t,e)}],needs:{},why:"saving",log:n}}var Ib=3e4;function hm(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=tm(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Ff(c));let l=rm($f(c)),u=()=>r.hasOrdered("save-incarnation")?kb(l):l;a&&r.add("writer",nm(
-    u())),o?.phase==="promoting"?r.add("promotion",Cb(u(),o)):o?.phase!=="active"&&r.add("phase",vf(u()));let p=r.add("feeder-order",lm(u(),e.feederOrder,r.nextNumber));
-    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Lb(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",_b(l,e.feederLostAt))})}function ym({
-    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&xa({incarnation:t})}function kb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
-    function _b(t,e=t.now){let n=b(t);if(!t.isHead||!wt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Ib)return h(
+    state!=="loading"||o.source!==r)return lm(n,{source:r,state:"loading"});return am(t,e)??rm(t,e)}function am(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ie(n).filter(u=>!o.has(u)),a=O(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(p=>p.address===u),c=Ie(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!V(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
+    indexOf(c);return Ce(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function rm(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    command){let d=O(C(n),t.receivedAt);return!d||d.loading?Ce(t,e,"The head is not running, or is loading its files."):Ht(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
+    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?k(e,"The head did not accept REPLICAOF."):i==="done"&&vt(n,O(C(n),r.command.sentAt))?
+    k(e):qe(r,"attaching")}function Eb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(cm(r,e.load))===JSON.stringify(r))return am(t,e)??k(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=O(C(n),s);if(!o||!La(o))return Ce(t,e,om)}return lm(r,e.load)}function Rb(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return k(e,"The load is not complete.");if(!s.command){let l=O(C(n),o),u=l&&La(l)?sm(n,l,e.offset,o):om;if(u)return Ce(
+    t,e,u);let p=so(l?.keys??0,Pa(r));return p?k(e,p):Ht(t,f=>({do:"set-feeder",number:f}))}let i=O(C(n),s.command.sentAt);if(!i||vt(n,i))return qe(s,"detaching fro\
+    m the feeder");let a=sm(n,i,e.offset,o);if(a)return k(e,a);let d=Lf(n,r.load,dm(n,i,e.offset,o)),c=Sr(n,{...r,load:d,promotedOffset:e.offset});return{...F(c,"fe\
+    eder-request"),memory:s}}function sm(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=dm(t,e,n,
+    r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function dm(t,e,n,r){return Ie(t).filter(
+    o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!La(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function La({
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function cm(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function lm(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:cm(t,e)}],needs:{},why:"saving",log:n}}var Ab=3e4;function um(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Qf(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Nf(c));let l=Zf(Cf(c)),u=()=>r.hasOrdered("save-incarnation")?Mb(l):l;a&&r.add("writer",Jf(
+    u())),o?.phase==="promoting"?r.add("promotion",Pb(u(),o)):o?.phase!=="active"&&r.add("phase",mf(u()));let p=r.add("feeder-order",im(u(),e.feederOrder,r.nextNumber));
+    return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Tb(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",xb(l,e.feederLostAt))})}function pm({
+    incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Aa({incarnation:t})}function Mb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
+    function xb(t,e=t.now){let n=b(t);if(!t.isHead||!vt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Ab)return h(
     e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}
-    var Nb=500;function Cb(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",te);if(t.promoteOrdered)
-    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||Aa(t,e.promotedIn))return $(
-    {...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===!1&&r.term.epoch>i,l=Ve([...n.peers.values()].map(u=>u.record));
-    return!c||n.peers.size===0?s:$({...d,phase:"receiving",writer:l},"promotion-superseded")}function Lb(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
-    n.pending)return h(void 0,"not ordered");let s=O(C(t),r-Nb),o={...h(void 0,"promoting",{own:20}),again:20};if(Z(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
+    var Ob=500;function Pb(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",re);if(t.promoteOrdered)
+    return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||Ea(t,e.promotedIn))return F(
+    {...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===!1&&r.term.epoch>i,l=Ge([...n.peers.values()].map(u=>u.record));
+    return!c||n.peers.size===0?s:F({...d,phase:"receiving",writer:l},"promotion-superseded")}function Tb(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
+    n.pending)return h(void 0,"not ordered");let s=O(C(t),r-Ob),o={...h(void 0,"promoting",{own:20}),again:20};if(Z(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
     return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (th\
-    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(wt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
-    isPending:void 0};return $(Sr(t,{...e,writer:i}),"manual-promotion")}function gm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
+    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(vt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
+    isPending:void 0};return F(Sr(t,{...e,writer:i}),"manual-promotion")}function fm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
     let s=r?.term??ye(t).find(({isLeading:i})=>i)?.term,o=W(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,
-    configEpoch:s.epoch}}}var Db=1e3,Fb=1e3,Sm=3e4,$b=8,oo=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=jb();names=[];reasons=[];again=Db;nextNumber=()=>(this.numbers++,
+    configEpoch:s.epoch}}}var Ib=1e3,kb=1e3,mm=3e4,_b=8,oo=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Nb();names=[];reasons=[];again=Ib;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
     needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
     reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-o>=Fb&&e-a>=Sm,c=e-(i[0]?.at??s)>=Sm;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).
-    slice(0,$b-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
-    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new Fa(e,n,s,r,l,a,o,i)}},Fa=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
+    d=e-o>=kb&&e-a>=mm,c=e-(i[0]?.at??s)>=mm;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).
+    slice(0,_b-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
+    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new Da(e,n,s,r,l,a,o,i)}},Da=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
     needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
-    this.names.map((e,n)=>[e,this.reasons[n]]))}};function jb(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Bb=1e4,Wb=3e3;function vm(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?zb(t,e):Hb(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
-    el in this pod"}}function Ub(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<wm?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
-     was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
-    g("sentinel-killed",{limitMs:ss,reason:"unresponsive"})]}}function Hb(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=ss)return Ub(t,e);let d=D(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
-    orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.saved.patient?300:1e3}:
-    {nearest:300,replicas:1e3},u={sentinel:e.sentinel,saved:e.saved,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&(u.orders.
-    push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.saved.patient&&Vb(t,d,c,u),{memory:u.sentinel===e.sentinel&&u.saved===
-    e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:l,why:u.why,log:u.log}}function Vb(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
-    sentinel,a=!e.met&&qb(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
-    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=Bb;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Gb(s,r);return}r.saved={...r.
-    saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel\
-     did not reach the master within its startup grace period"}function Gb(t,e){let{masterRepliesSince:n,reconnectAfter:r=Wb}=e.sentinel;n===void 0?e.sentinel={...e.
-    sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
-    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function qb({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
-    e-(r.answeredAt??-1/0)<2500}var wm=5e3,Yb=1e4,Kb=500;function zb(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<wm?{memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?bm(t,e,r.master,r,[g("sentinel-state-restored",{master:r.
-    master,epoch:r.configEpoch})]):Xb(t,io(e,{adoptingSince:o,startedAt:void 0}),o)}function Xb(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<
-    o,a=Math.max(n,r-2e3),d=eE(t,i?a:o??n);if(d.asking!==void 0)return i?$a(e):ja(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),l=c.answered===
-    0?Jb(d):void 0;if(l!==void 0)return ja(e,l,{sentinels:500});let u=Qb(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);
-    if(f&&i)return $a(io(e,{adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Yb)+1e3;return{...$a(io(e,{adopted:u,seesDown:p,heldUntil:r+m})),
-    log:[g("sentinel-start-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Zb(t,io(e,tE),u,c.answered)}function Qb(t,{master:e,epoch:n}){return e!==
-    void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function Jb({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and \
-    the other Sentinels do not accept each other's certificates":void 0}function Zb(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,
-    leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return bm(
-    t,e,n?.master??o.servers[0],a,d)}function io(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function ja(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}
-    function $a(t){return ja(t,"delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Kb})}function eE(t,e){let n={denied:0,untrusted:0,
-    someUnreached:!1,seesDown:!1};for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=D(s,e);if(o)n.seesDown||=o.subjectivelyDown||
-    o.objectivelyDown||o.failoverInProgress;else if(ae(s,t.now))n.someUnreached=!0;else if(je(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?
-    n.untrusted++:n.denied++;else if(s?.contact!=="refused"||s.askedAt<e)return{...n,asking:r}}return n}var tE={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};
-    function bm(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{
-    ...e.sentinel,startedAt:t.now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],
-    needs:{},why:"starting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var nE=5e3,Em=1500,rE=500;function Rm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(ao,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
-    if(i>=r.since&&s-i<nE)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(ao,`${o.fault}`);let a=n&&sE(t,n),d=o.there&&o.fault!==void 0&&
-    n?.choice?.position.epoch!==0;if(!n||!(Pt(n)&&!d||a!==void 0||!x(t)))return{...h(ao,Ba,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-Em);
-    if(a!==void 0&&o.snapshot&&!c&&s-r.since<rE)return{...h(ao,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:Tf(t,c),
-    p=Je(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
-    fault&&`damaged-file (${o.fault})`},m=[Pt(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",{},u)),{...h(
-    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Ba="there is no master yet",ao={};function sE(t,e){let n=Tt(e)?.master,r=W(t,n);if(r===void 0||
-    n===e.ordinal)return;let s=O(t.servers.get(r),t.now-Em);return X(t,n)?.isLeading||s?.role==="master"?r:void 0}var Am="/switchover";var Ua=3e3,xm=100,oE=1e3,iE=5e3,aE=150,dE=15e3,cE=3,lE=38e3,uE=1500,pE=4;function Om(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.
+    this.names.map((e,n)=>[e,this.reasons[n]]))}};function Nb(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Cb=1e4,Lb=3e3;function hm(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Hb(t,e):Fb(t,e):h(e,"no Sentinel in this pod")}function Db(t,e){
+    let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<ym?{...h(e,"the local Sentinel was killed",{nearest:1e3}),again:1e3}:{memory:{...e,sentinel:{...e.sentinel,
+    killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[g("sentinel-killed",{limitMs:cs,reason:"unresponsive"})]}}function Fb(t,e){
+    let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="runnin\
+    g"&&a>=cs)return Db(t,e);let d=L(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return h(e,"the local Sentinel does not reply yet",{nearest:200});let c=!!(o.
+    hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},u={sentinel:e.sentinel,saved:e.saved,why:"the local Sentin\
+    el is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&(u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),
+    u.saved.patient&&$b(t,d,c,u),{memory:u.sentinel===e.sentinel&&u.saved===e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:l,why:u.why,log:u.log}}
+    function $b(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&Bb(t,e.master);if(r.why="the local Sentinel has not reached the maste\
+    r yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-
+    o>=Cb;if(a||!(e.met||d)){r.needs.servers=1e3,a&&jb(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function jb(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=Lb}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Bb({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var ym=5e3,Wb=1e4,Ub=500;function Hb(t,e){let{now:n,sentinelState:r}=t,
+    {startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<ym?{...h(e,"start requested"),again:100}:r.master!==void 0?gm(t,e,r.master,
+    r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):Vb(t,io(e,{adoptingSince:o,startedAt:void 0}),o)}function Vb(t,e,n){let{now:r,plan:s}=t,
+    {heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Kb(t,i?a:o??n);if(d.asking!==void 0)return i?Fa(e):$a(e,`querying ${d.asking}`,{sentinels:200});
+    let c=_(t,i?a:o??a,s.nearest),l=c.answered===0?qb(d):void 0;if(l!==void 0)return $a(e,l,{sentinels:500});let u=Gb(e.sentinel.adopted,c),p=e.sentinel.seesDown===
+    !0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Fa(io(e,{adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Wb)+1e3;return{
+    ...Fa(io(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Yb(t,io(e,zb),u,c.answered)}
+    function Gb(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function qb({denied:t,untrusted:e}){return t>0?"the other Sentinels r\
+    efuse this pod's password":e>0?"this pod and the other Sentinels do not accept each other's certificates":void 0}function Yb(t,e,n,r){let{sentinelState:s,plan:o}=t,
+    i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.
+    master,epoch:n.epoch,replying:r})]:[];return gm(t,e,n?.master??o.servers[0],a,d)}function io(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function $a(t,e,n){
+    return{...h(t,e,n),again:100}}function Fa(t){return $a(t,"delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Ub})}function Kb(t,e){
+    let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=L(s,e);if(o)n.
+    seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(ae(s,t.now))n.someUnreached=!0;else if(Be(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=
+    !0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refused"||s.askedAt<e)return{...n,asking:r}}return n}var zb={adopted:void 0,heldUntil:void 0,
+    seesDown:void 0,adoptingSince:void 0};function gm(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;
+    return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,
+    currentEpoch:i}],needs:{},why:"starting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Sm="/switchover";var Ba=3e3,wm=100,Xb=1e3,Qb=5e3,Jb=150,Zb=15e3,eE=3,tE=38e3,nE=1500,rE=4;function bm(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.
     state!=="absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&x(t),f=(S,E)=>{let w=u?.
-    term.epoch??0;return Mm(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=yE(
-    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):Ha(d,{id:r.id,outcome:"refused",reason:S})}if(c)return Mm(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
-    "pod-stopping"):fE(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&ya(t,u.term.epoch)?d.downSince??
-    i:void 0,v=hE(t,u,y);return v?f(v):h(y===d.downSince?d:{...d,downSince:y},"no switchover")}function fE(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
-    epoch&&n.server==="running")&&r<Ua?qe(e,"waiting for the election",{}):n&&r<t.plan.grace-lE&&mE(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:
-    km(t,h(e,"not master"))}function mE(t,e){let{servers:n,minReplicas:r}=t.plan,s=Z(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
-    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function hE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&Z(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=D(a,s-uE);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Pm({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    term.epoch??0;return vm(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=aE(
+    t,d,r,p,n.isFenced);return S===void 0?f("requested",r):Wa(d,{id:r.id,outcome:"refused",reason:S})}if(c)return vm(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f(
+    "pod-stopping"):sE(t,d,u,i-s);if(!p||n.isFenced||d.stopping||!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&fa(t,u.term.epoch)?d.downSince??
+    i:void 0,v=iE(t,u,y);return v?f(v):h(y===d.downSince?d:{...d,downSince:y},"no switchover")}function sE(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
+    epoch&&n.server==="running")&&r<Ba?Ye(e,"waiting for the election",{}):n&&r<t.plan.grace-tE&&oE(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:
+    Mm(t,h(e,"not master"))}function oE(t,e){let{servers:n,minReplicas:r}=t.plan,s=Z(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function iE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    if(i&&Z(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=L(a,s-nE);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Em({current:t},e){if(!(!t||t.phase==="preflight"||e.
     ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function vr({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function yE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    void 0||e!==void 0}function aE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Mm(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?vE(t,d,r):r?.isLeading?n.phase==="preflight"?gE(t,d):n.
-    phase==="catch-up"?SE(t,d,o):n.phase==="votes"&&s?qe({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<Ua?qe(d,"starting \
-    the election",{}):dt(t,d,"too few Sentinels or agents are reachable for an election"):dt(t,d,"the server has exited")}function gE(t,e){let{now:n,plan:r}=t,{current:s}=e,
-    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<Ua?qe(S,v,{own:20,servers:20,sentinels:20}):dt(t,e,v),c=C(t),l=O(c,o);if(!c||!l)return d("the master does not reply");
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function vm(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?lE(t,d,r):r?.isLeading?n.phase==="preflight"?dE(t,d):n.
+    phase==="catch-up"?cE(t,d,o):n.phase==="votes"&&s?Ye({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<Ba?Ye(d,"starting \
+    the election",{}):it(t,d,"too few Sentinels or agents are reachable for an election"):it(t,d,"the server has exited")}function dE(t,e){let{now:n,plan:r}=t,{current:s}=e,
+    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<Ba?Ye(S,v,{own:20,servers:20,sentinels:20}):it(t,e,v),c=C(t),l=O(c,o);if(!c||!l)return d("the master does not reply");
     if(i&&s.elections===0){let v=_(t,o);if(v.answered<N(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)
-    return dt(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=xm?s.checkpoint:{offset:l.
-    offset,at:c.infoAt},m=Tm(t,s).map(v=>Im(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
-    {...e,current:{...s,checkpoint:p}})}return{...qe({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[g("switchover-started",{from:r.me,
-    reason:a})]}}function Tm({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Im(t,e,n,r,s){let o=`server ${e}`,
-    i=t.servers.get(t.plan.servers[e]),a=O(i,r);if(!a||je(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
-    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=X(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${xm} ms behind the mast\
-    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function SE(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:O(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Tm(t,s),c=d.find(u=>Im(t,u,o,n,o.offset)===void 0),l=d.find(u=>X(
-    t,u)?.canServe&&X(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=aE))return qe({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
-    {})}let a=s.cause==="pod-stopping"||n===void 0?iE:oE;return i<a?qe(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):dt(t,e,`the replica di\
-    d not catch up within ${a/1e3} s`)}function vE(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
-    if(S>=cE)return dt(t,e,"this server was elected again");let{cause:E,request:w}=i;return qe({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
+    return it(t,e,"a failover or another switchover has started since the request was made")}let p=s.checkpoint!==void 0&&n-s.checkpoint.at<=wm?s.checkpoint:{offset:l.
+    offset,at:c.infoAt},m=Rm(t,s).map(v=>Am(t,v,l,o,a==="pod-stopping"?0:p.offset));if(!m.includes(void 0)){let v=m.join(", and ")||"there is no replica";return d(v,
+    {...e,current:{...s,checkpoint:p}})}return{...Ye({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[g("switchover-started",{from:r.me,
+    reason:a})]}}function Rm({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Am(t,e,n,r,s){let o=`server ${e}`,
+    i=t.servers.get(t.plan.servers[e]),a=O(i,r);if(!a||Be(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
+    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=X(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${wm} ms behind the mast\
+    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function cE(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:O(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Rm(t,s),c=d.find(u=>Am(t,u,o,n,o.offset)===void 0),l=d.find(u=>X(
+    t,u)?.canServe&&X(t,u)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=Jb))return Ye({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
+    {})}let a=s.cause==="pod-stopping"||n===void 0?Qb:Xb;return i<a?Ye(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):it(t,e,`the replica di\
+    d not catch up within ${a/1e3} s`)}function lE(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
+    if(S>=eE)return it(t,e,"this server was elected again");let{cause:E,request:w}=i;return Ye({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
     "trying again",{})}let c=W(t,d),l=_(t,i.since),u=l.epoch>i.epoch&&l.votes>=N(o.sentinels.length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===
-    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?dt(t,e,"the server has exited"):r-i.since>=dE?dt(t,e,"the election did no\
-    t finish in time"):qe({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
-    return dt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?Ha(y,{id:f.id,outcome:"switched",master:d,
-    writesPausedMs:m}):qe(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function dt(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
-    "aborted":"refused";if(e.request)return Ha(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
-    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return km(t,{...h(n,r),log:i})}function km(t,e){return{...e,memory:{...e.memory,stopping:{
-    run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Pf(t)}]}}function Ha(t,e){let n=[e,...t.results??[]].slice(0,pE),r=e.outcome==="switched"?[]:[g(`swi\
-    tchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function qe(t,e,n){return{...h(t,e,n),again:20}}function Va(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Oe,role:{}},failover:{},switchover:{},announcement:{},
+    void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?it(t,e,"the server has exited"):r-i.since>=Zb?it(t,e,"the election did no\
+    t finish in time"):Ye({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
+    return it(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?Wa(y,{id:f.id,outcome:"switched",master:d,
+    writesPausedMs:m}):Ye(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function it(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
+    "aborted":"refused";if(e.request)return Wa(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
+    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Mm(t,{...h(n,r),log:i})}function Mm(t,e){return{...e,memory:{...e.memory,stopping:{
+    run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Mf(t)}]}}function Wa(t,e){let n=[e,...t.results??[]].slice(0,rE),r=e.outcome==="switched"?[]:[g(`swi\
+    tchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function Ye(t,e,n){return{...h(t,e,n),again:20}}function Ua(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Pe,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{hadDataRecorded:!1},
-    downAfter:{},busyLoop:{everyMs:Mi,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function _m(t,e){let n=new oo(e.numbers),r={...e};r.receiving=hm(t,r.receiving,r.member.report,n);let s=ym(t);s||(t.plan.hasServer&&(wE(t,r,n),bE(t,r,n)),RE(t,r,
-    n));let o=s?n.reasonOf("phase"):AE(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function wE(t,e,n){let{nextNumber:r}=n,
-    {report:s}=e.member;e.pause=Ca(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",Af(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
-    on",a={own:s,isFenced:e.saved.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",Om(t,e.switchover,a));let d=zf(t,e.member);if(d&&s){let m={member:d,
-    own:s,switchover:Pm(e.switchover,s),isNodeLost:no(e.nodeLoss)},{failover:y,ballot:v,choice:S}=n.add("failover",lf(t,e.failover,m,n));e.failover=y,(v||S)&&(d={...d,
-    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=gr(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=Xf(t,e.member,
-    d,{pausedAt:o,isStopping:c,isUnloaded:l,hasLostFile:u},n),e.start=n.add("start",sm(t,e.start)??Rm(t,e.start,d));let{report:p}=e.member;if(!p)return;n.add("force\
-    d-promotion",ef(t,p)),e.announcement=n.add("announcement",Vp(t,e.announcement,p));let f=Gp(t,e.sentinelPromotion,p,r);e.sentinelPromotion=n.add("sentinel-promot\
-    ion",f)}function bE(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.saved,seenAsMaster:!1,
-    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||vr(e.switchover);Object.assign(e,n.add("fence",mf(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
-    {lease:d,mustFence:c}=n.add("lease",Rf(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.saved={...e.saved,fenced:!0}),e.pause=n.add("pause",Zf(t,e.pause,EE(e),r));let l=e.
+    downAfter:{},busyLoop:{everyMs:Ei,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function xm(t,e){let n=new oo(e.numbers),r={...e};r.receiving=um(t,r.receiving,r.member.report,n);let s=pm(t);s||(t.plan.hasServer&&(uE(t,r,n),pE(t,r,n)),mE(t,r,
+    n));let o=s?n.reasonOf("phase"):hE(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function uE(t,e,n){let{nextNumber:r}=n,
+    {report:s}=e.member;e.pause=Na(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",vf(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
+    on",a={own:s,isFenced:e.saved.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",bm(t,e.switchover,a));let d=Gf(t,e.member);if(d&&s){let m={member:d,
+    own:s,switchover:Em(e.switchover,s),isNodeLost:to(e.nodeLoss)},{failover:y,ballot:v,choice:S}=n.add("failover",sf(t,e.failover,m,n));e.failover=y,(v||S)&&(d={...d,
+    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=gr(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=qf(t,e.member,
+    d,{pausedAt:o,isStopping:c,isUnloaded:l,hasLostFile:u},n),e.start=n.add("start",em(t,e.start)??Rf(t,e.start,d));let{report:p}=e.member;if(!p)return;n.add("force\
+    d-promotion",zp(t,p)),e.announcement=n.add("announcement",jp(t,e.announcement,p));let f=Bp(t,e.sentinelPromotion,p,r);e.sentinelPromotion=n.add("sentinel-promot\
+    ion",f)}function pE(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.saved,seenAsMaster:!1,
+    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||vr(e.switchover);Object.assign(e,n.add("fence",cf(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
+    {lease:d,mustFence:c}=n.add("lease",Sf(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.saved={...e.saved,fenced:!0}),e.pause=n.add("pause",zf(t,e.pause,fE(e),r));let l=e.
     pause.mayBePaused;l!==e.saved.paused&&(e.saved={...e.saved,paused:l});let u=s?.isLeading&&!l?s.term.epoch:void 0,p={maintenance:e.maintenance,saved:e.saved};Object.
-    assign(e,n.add("maintenance",Cf(t,p,u)));let f=n.add("restart",If(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:gr(
-    t,f),hasLostFile:ro(t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",fl(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&
-    (e.incarnationId=n.add("incarnation-id",bf(t,e.incarnationId)))}function EE({switchover:t,member:e,saved:n}){return vr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
-    "fenced":void 0}function RE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,
-    orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",Kp(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.
-    isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):vm(gm(t),r);Object.
-    assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={isPatient:o,isMaster:i,isNodeLost:no(e.nodeLoss)};e.downAfter=n.add("down-after",dl(t,e.downAfter,
-    a)),e.busyLoop=n.add("busy-loop",ml(t,e.busyLoop))}function AE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(
-    t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Ba)return n.reasonOf("start");if(!(!r&&
-    !wr(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function wr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ME=5e3;function Nm(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-ME,n??t.server.since),
-    o=Be(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=N(t.plan.sentinels.length)}var xE=250,co=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
+    assign(e,n.add("maintenance",If(t,p,u)));let f=n.add("restart",xf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:gr(
+    t,f),hasLostFile:ro(t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",wl(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&
+    (e.incarnationId=n.add("incarnation-id",yf(t,e.incarnationId)))}function fE({switchover:t,member:e,saved:n}){return vr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
+    "fenced":void 0}function mE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,
+    orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",Hp(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.
+    isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):hm(fm(t),r);Object.
+    assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={isPatient:o,isMaster:i,isNodeLost:to(e.nodeLoss)};e.downAfter=n.add("down-after",hl(t,e.downAfter,
+    a)),e.busyLoop=n.add("busy-loop",bl(t,e.busyLoop))}function hE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(
+    t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Ma)return n.reasonOf("start");if(!(!r&&
+    !wr(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function wr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var yE=5e3;function Om(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-yE,n??t.server.since),
+    o=We(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=N(t.plan.sentinels.length)}var gE=250,ao=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
     this.nonce=e.randomId(),this.observed={mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,record:c,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:vt(n),attached:wt(n,b(n)),lacksSentinel:r};
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:Ut(n),attached:vt(n,b(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
     uted."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),hasCurrentNonce:r},this.replyToFeeder=
     n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.startAllowedAt=this.now()),this.observed.
     pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,n.isSaving=!0,n.unusedId=r.randomId(),
     r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
-    watches.clear(),this.peers.clear(),r;for(let s of mn(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
+    watches.clear(),this.peers.clear(),r;for(let s of hr(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
-    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+xE),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
-    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var lo=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
-    within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var gn=5e3,Ga=200,OE=3,Sn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+gE),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
+    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var yn=5e3,Ha=200,SE=3,gn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?OE:this.reconnectDelay(r),i=()=>Math.max(Fe(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?SE:this.reconnectDelay(r),i=()=>Math.max($e(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
-    if(n!==void 0&&e-Math.max(n,o??n)>=gn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
-    connectingSince!==void 0){let i=this.connectingSince+gn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+gn}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??Ga}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
-    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<gn))return this.connectingSince+
-    gn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
+    if(n!==void 0&&e-Math.max(n,o??n)>=yn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
+    connectingSince!==void 0){let i=this.connectingSince+yn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+yn}reconnectDelay(e){return this.
+    props.reconnectDelay?.(e)??Ha}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<yn))return this.connectingSince+
+    yn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
-    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<gn){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=PE(r),d=r!=="same"||
+    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<yn){this.props.changed();return}}else
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=vE(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function PE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var br=Number.NEGATIVE_INFINITY;function Cm(){return{contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:br}}function Lm(){return{
-    contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:br,vote:void 0,replicas:void 0,replicasAt:br}}function Dm({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var uo=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(
-    r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),
-    this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
+    function vE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var br=Number.NEGATIVE_INFINITY;function Pm(){return{contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:br}}function Tm(){return{
+    contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:br,vote:void 0,replicas:void 0,replicasAt:br}}var wE=50,bE=10,EE=50,RE=200,AE=500,ME=2e3,xE=1e3;function OE({state:t,since:e},n,r){return t==="waiting"?AE:t==="running"&&r-e<ME?bE:n===void 0||r-n<xE?EE:RE}var co=class{constructor(e){
+    this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
+    sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),this.all=
+    [...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
     let{own:e,confirmSeen:n}=this;if(e===void 0)return;let[r,s]=e.seen.askedAt>=n.askedAt?[e.seen,n]:[n,e.seen];if(r.busySince!==void 0)return Math.min(r.busySince,
     s.busySince??r.busySince)}get awaitsLocalReply(){return this.own?.seen.pendingSince!==void 0||this.confirmSeen.pendingSince!==void 0}get isLocalConnected(){return this.
@@ -1487,21 +1487,23 @@ data:
     POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
     serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
     r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
-    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Fm(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
-    Fm(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&
-    (s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Cm();this.servers.set(e,a);let d=n.
-    hasServer&&e===n.me,c=new Sn({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Im(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    Im(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&
+    (s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Pm();this.servers.set(e,a);let d=n.
+    hasServer&&e===n.me,c=new gn({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{
     connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.
     props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});
-    return new Sn({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.
-    localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Lm();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;
-    return new Sn({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??
-    (d?50:Ga)})}localDelay(e){return Dm(this.ownProcess,this.goneSince,e)}};function Fm(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var po=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var fo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=gl(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var mo=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new po(
-    d,c),this.peers=new uo({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new co(e.incarnation,()=>this.observed,
+    return new gn({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.
+    localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Tm();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;
+    return new gn({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??
+    (d?wE:Ha)})}localDelay(e){return OE(this.ownProcess,this.goneSince,e)}};function Im(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var lo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Al(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}},TE=800,
+    uo=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.within!==
+    void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>TE?e:r}}};var po=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new Va(
+    d,c),this.peers=new co({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new ao(e.incarnation,()=>this.observed,
     d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,confirmed:void 0,
-    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Va(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new fo;leases=new lo;agents=new Map;isDue=!1;pollAt=Number.
+    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Ua(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new lo;leases=new uo;agents=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.onRenewal(e),n?this.isDue||
     this.sleep(e):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.
@@ -1509,7 +1511,7 @@ data:
     ballot:e,term:n,choice:r,position:s,server:o}){let i=this.memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===
     e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(
     e)&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.host.clock.now()}},
-    this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=_m}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.realNow();let i=Math.
+    this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=xm}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.realNow();let i=Math.
     min(e.observe(r,o),s.tick(o));s.setLocalProcess(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.busySince,r.lease=this.
     leases.lease;let a=n(r,this.memory);this.decision=a;let{report:d}=a.memory.member,c=d!==void 0&&d!==this.memory.member.report;this.memory=a.memory,c&&(e.publish(
     d),!this.canWait(d)&&this.memory.member.role.pending===void 0&&this.changed());for(let l of a.log)e.log(l);for(let l of a.orders)this.execute(l);e.persist(this.
@@ -1519,405 +1521,409 @@ data:
     r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.
     props,r=Math.min(this.pollAt,this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.
     clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.
-    peers.awaitsLocalReply)?this.poll(e):this.runOnce()}};var Vt=require("node:fs/promises"),$m=require("node:http"),vo=require("node:path");var _E=6e4,NE=5e3,CE=500,ho=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
-    this.dueAt&&(this.dueAt=Fe(e,this.aheadMs===void 0?NE:_E),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=LE(r,s);let o=Math.abs(this.aheadMs??0)>=ca;o!==this.isSkewed&&n(o?g("clock-skewed",{
+    peers.awaitsLocalReply)?this.poll(e):this.runOnce()}},IE=3e4,kE=200,Va=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){
+    if(e===void 0)return;let r=this.now();this.map.set(e,n),this.at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=kE&&r-o<IE)break;this.at.delete(s),this.map.delete(
+    s)}this.changed()}};var Vt=require("node:fs/promises"),km=require("node:http"),go=require("node:path");var NE=6e4,CE=5e3,LE=500,fo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    this.dueAt&&(this.dueAt=$e(e,this.aheadMs===void 0?CE:NE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=DE(r,s);let o=Math.abs(this.aheadMs??0)>=oa;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(Ae(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=CE&&Number.isFinite(o)?o-(n+s)/2:void 0}};function LE(t,e){let n=e.
+    s=Date.now(),o=Number(Ae(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=LE&&Number.isFinite(o)?o-(n+s)/2:void 0}};function DE(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var DE=6e4,FE=65536,yo=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new H(DE);tick(e){
-    return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=M((0,vo.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
-    o=Number(r),i=this.status?.isLowered,a=o<=s-FE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,this.status?.isLowered&&!i&&n(g("memory-limi\
-    t-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}},$E=/^replaced-|\.(damaged|incomplete|torn)$/,
-    go=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Vt.statfs)(
-    this.folder).catch(()=>{}),n=await jE((0,vo.join)(this.folder,"redis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};
-    async function jE(t){let e=(await(0,Vt.readdir)(t).catch(()=>[])).filter(n=>$E.test(n)).sort();return{names:e,bytes:await jm(t,e)}}async function jm(t,e){let n=0;
-    for(let r of e){let s=(0,vo.join)(t,r),o=await(0,Vt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await jm(s,await(0,Vt.readdir)(s).catch(()=>[])):o?.size??0}return n}
-    var BE=250,WE=3e3,So=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+WE,this.connect()}context;address;downAt;connect(){(0,$m.request)(
-    {...this.address,path:Cl,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),BE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var vn=require("node:crypto"),Wm=require("node:events"),bo=require("node:net");var UE=200,HE=1e3,VE=4e3,GE=16384,qE=256,Bm=16,YE=/^[0-9a-f]{32}$/,wo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new H(
-    It);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){this.server=(0,bo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=qE,await(0,Wm.once)(
+    t-o)?t-s:t-o}var FE=6e4,$E=65536,mo=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new H(FE);tick(e){
+    return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=M((0,go.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
+    o=Number(r),i=this.status?.isLowered,a=o<=s-$E;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,this.status?.isLowered&&!i&&n(g("memory-limi\
+    t-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}},jE=/^replaced-|\.(damaged|incomplete|torn)$/,
+    ho=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Vt.statfs)(
+    this.folder).catch(()=>{}),n=await BE((0,go.join)(this.folder,"redis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};
+    async function BE(t){let e=(await(0,Vt.readdir)(t).catch(()=>[])).filter(n=>jE.test(n)).sort();return{names:e,bytes:await _m(t,e)}}async function _m(t,e){let n=0;
+    for(let r of e){let s=(0,go.join)(t,r),o=await(0,Vt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await _m(s,await(0,Vt.readdir)(s).catch(()=>[])):o?.size??0}return n}
+    var WE=250,UE=3e3,yo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+UE,this.connect()}context;address;downAt;connect(){(0,km.request)(
+    {...this.address,path:Wl,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
+    ()=>this.connect(),WE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Sn=require("node:crypto"),Cm=require("node:events"),vo=require("node:net");var HE=200,VE=1e3,GE=4e3,qE=16384,YE=256,Nm=16,KE=/^[0-9a-f]{32}$/,So=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new H(
+    Tt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){this.server=(0,vo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=YE,await(0,Cm.once)(
     this.server.listen({port:this.props.port,host:e}),"listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){
     for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.
-    detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.broadcast(""),es).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(
+    detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.broadcast(""),os).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(
     this.payload)}close(){this.isClosed=!0,clearTimeout(this.extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.
-    sessions)n.send(e)}dial(e){if(this.isClosed)return;let n=(0,bo.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&
-    n.destroy(),HE).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),UE).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new qa(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=KE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    sessions)n.send(e)}dial(e){if(this.isClosed)return;let n=(0,vo.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&
+    n.destroy(),VE).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),HE).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Ga(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=zE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
-    qa=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
+    Ga=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
-    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,vn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
+    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Sn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=It,this.silentMs>VE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>GE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(YE.
+    `)}heartbeat(){this.silentMs+=Tt,this.silentMs>GE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>qE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(KE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
-    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,vn.timingSafeEqual)(
+    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Sn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
-    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Bm){let i=Array.from({length:Bm},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
+    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Nm){let i=Array.from({length:Nm},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,vn.createHmac)("sha256",i).update(o).digest("base64url"))}};function KE(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Sn.createHmac)("sha256",i).update(o).digest("base64url"))}};function zE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||
-    !e(r))throw new Error("the report is invalid");return n}var zE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],XE=1e3,QE=1e4,Eo=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    !e(r))throw new Error("the report is invalid");return n}var XE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],QE=1e3,JE=1e4,wo=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new me({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
-    XE:QE,r=Fe(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),Fe(e,n))}};
-    function Um(t,e){let{settings:n,plan:r}=t,s=Ii(t,r.hasSentinel?n.local:r.nearest);return new Eo(s,zE,e)}function Hm(t,e){let{settings:n,plan:r,memberNames:s}=t;
-    return new Eo(Ie(t,n.local,"lease-events"),[kn],o=>{JE(o,r.servers,s)&&e()})}function JE(t,e,n){let[,r,s]=t;return r===kn&&typeof s=="string"&&e.includes(n.canonical(
-    s))}var Vm=require("node:fs"),Ya=require("node:path");var Ro="switchover.json";function Gm(t,e){let n=(0,Ya.join)(t,Ro),r=(0,Vm.existsSync)(n)?M(n):void 0;if(r!==void 0)try{ee(n);let s=JSON.parse(r);return Number.isSafeInteger(
-    s.unixMs)?{...Ka(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Ka(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
-    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Ao(t,e){let n={...e,
-    unixMs:Date.now()};return Tr((0,Ya.join)(t,Ro),JSON.stringify(n))}var qm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Ym(t){let e=o=>fe(t,o,0),n=(o,i)=>fe(ei(t.
+    QE:JE,r=$e(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),$e(e,n))}};
+    function Lm(t,e){let{settings:n,plan:r}=t,s=Oi(t,r.hasSentinel?n.local:r.nearest);return new wo(s,XE,e)}function Dm(t,e){let{settings:n,plan:r,memberNames:s}=t;
+    return new wo(ke(t,n.local,"lease-events"),[In],o=>{ZE(o,r.servers,s)&&e()})}function ZE(t,e,n){let[,r,s]=t;return r===In&&typeof s=="string"&&e.includes(n.canonical(
+    s))}var Fm=require("node:fs"),qa=require("node:path");var bo="switchover.json";function $m(t,e){let n=(0,qa.join)(t,bo),r=(0,Fm.existsSync)(n)?M(n):void 0;if(r!==void 0)try{ee(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    s.unixMs)?{...Ya(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Ya(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Eo(t,e){let n={...e,
+    unixMs:Date.now()};return Tr((0,qa.join)(t,bo),JSON.stringify(n))}var jm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Bm(t){let e=o=>fe(t,o,0),n=(o,i)=>fe(Jo(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&r(/^db\d+$/,"expires")>0,keys:r(
     /^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_last_write_status")==="err",hasAofRewriteFailed:t.
     get("aof_last_bgrewrite_status")==="err",hasSnapshotFailed:t.get("rdb_last_bgsave_status")==="err",counters:{commands:e("total_commands_processed"),commandSeconds:r(
     /^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hits"),misses:e("keyspace_misses"),evictedKeys:e(
     "evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmdstat_subscribe","rejected_calls"),"maxmemory-cli\
-    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Xm=6e4,Km=Xm+1e4,zm=5e3,ZE=500,wn=1500,eR=["SET",xt,"","XX"],za=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
+    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Hm=6e4,Wm=Hm+1e4,Um=5e3,eR=500,vn=1500,tR=["SET",Mt,"","XX"],Ka=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
     counters,o=s!==void 0&&r.commands<s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=
-    o?[]:this.baselines.filter(i=>n-i.at<Km),n-(this.baselines.at(-1)?.at??-1/0)>=zm&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
-    at>Km)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=zm)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?vp(s.counters,
-    r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}},Mo=class{constructor(e,n,r){this.context=e;
-    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new za;refusal;changedUsers=[];firstPermissions=new Map;readings=new H(Xm);refreshing;refreshedAt=-1/0;tick(e){
+    o?[]:this.baselines.filter(i=>n-i.at<Wm),n-(this.baselines.at(-1)?.at??-1/0)>=Um&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
+    at>Wm)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Um)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?bp(s.counters,
+    r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}},Ro=class{constructor(e,n,r){this.context=e;
+    this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Ka;refusal;changedUsers=[];firstPermissions=new Map;readings=new H(Hm);refreshing;refreshedAt=-1/0;tick(e){
     return this.link?(this.readings.startIfDue(e)&&this.read(),this.readings.due):1/0}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    ZE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...qm],wn);
-    if(e?.kind!=="reply")return;let n=Ym(Ae(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){
-    let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],wn);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.
-    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(Cc));this.changedUsers=(o?[]:$e(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
+    eR?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...jm],vn);
+    if(e?.kind!=="reply")return;let n=Bm(Ae(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){
+    let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],vn);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.
+    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(_c));this.changedUsers=(o?[]:je(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
     i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
     firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
-    get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new me(Ie(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(eR,wn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
-    n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Le(e),{clients:r=0,
+    get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new me(ke(this.context,
+    this.context.settings.local,"test-write")),n=await e.request(tR,vn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
+    n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Me(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],wn),[n]=e?.kind==="reply"?ys(nn(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var tR=["failover-completed","promotion-announced"],xo=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){tR.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    "LIST"],vn),[n]=e?.kind==="reply"?bs(nn(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var nR=["failover-completed","promotion-announced"],Ao=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){nR.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Qm=5e3,nR=1e4,rR=100,sR=1e3,Oo=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
-    passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new ds(e);let{servers:f,sentinels:m}=this.transport,y=new ws(s.dataDir);this.lifecycle=new Cs(
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Vm=5e3,rR=1e4,sR=100,oR=1e3,Mo=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new fs(e);let{servers:f,sentinels:m}=this.transport,y=new Ms(s.dataDir);this.lifecycle=new Ds(
     e,y,n,()=>this.driver.peers.isLocalConnected,()=>this.filesChanged());let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.
-    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:q,sentinelState:j}=this.lifecycle;this.recordFile=new un(s.dataDir);let R={agentId:(0,Jm.randomBytes)(8).
-    toString("hex"),epochRecord:this.recordFile.read(),server:v.process,sentinel:S.process,data:q,sentinelState:j,promoteOrdered:!1},ge=new Is(e,ne=>this.executor.enqueueWrite(
-    "save-incarnation",ne));this.driver=new mo({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ge});let{peers:Re,results:dy}=this.driver,
-    hd=new Vs(e,m,Re.sentinels,R.agentId),cy=new ms(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let ly=new hs(e,v,S,ne=>E.
-    prepareStart(this.lifecycle.data,ne),ne=>this.lifecycle.started(ne));this.restartSnapshot=new Us(e,f,this.lifecycle),this.executor=new bs(e,f,hd,ly,y,dy,cy,()=>this.
-    lifecycle.readData(),ne=>Re.expireServer(ne),this.restartSnapshot),this.passwordRotations=lp(e).map(ne=>new Fs(e,ne,this.transport,Re.sentinels,hd));let yd=()=>S.
-    process.state==="running",xr=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new ls(e,a,this.transport,yd,xr),this.userPasswordRotation=d&&new $s(
-    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=kp(e,m,yd,xr)),o.hasServer&&(this.clockSkew=new ho(e,f),this.memoryLimit=new yo(e,s.memory,
-    v),this.workload=new Mo(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ys(e,this.transport,{lastView:()=>Re.sentinels.get(o.nearest)?.view,killSentinel:xr,
+    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:G,sentinelState:$}=this.lifecycle;this.recordFile=new un(s.dataDir);let R={agentId:(0,Gm.randomBytes)(8).
+    toString("hex"),epochRecord:this.recordFile.read(),server:v.process,sentinel:S.process,data:G,sentinelState:$,promoteOrdered:!1},ge=new Ns(e,te=>this.executor.enqueueWrite(
+    "save-incarnation",te));this.driver=new po({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ge});let{peers:Re,results:Jh}=this.driver,
+    ud=new Os(e,m,Re.sentinels,R.agentId),Zh=new vs(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let ey=new ws(e,v,S,te=>E.
+    prepareStart(this.lifecycle.data,te),te=>this.lifecycle.started(te));this.restartSnapshot=new Fs(e,f,this.lifecycle),this.executor=new xs(e,f,ud,ey,y,Jh,Zh,()=>this.
+    lifecycle.readData(),te=>Re.expireServer(te),this.restartSnapshot),this.passwordRotations=gp(e).map(te=>new Ws(e,te,this.transport,Re.sentinels,ud));let pd=()=>S.
+    process.state==="running",xr=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new hs(e,a,this.transport,pd,xr),this.userPasswordRotation=d&&new Us(
+    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=Np(e,m,pd,xr)),o.hasServer&&(this.clockSkew=new fo(e,f),this.memoryLimit=new mo(e,s.memory,
+    v),this.workload=new Ro(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ys(e,this.transport,{lastView:()=>Re.sentinels.get(o.nearest)?.view,killSentinel:xr,
     downAfter:()=>this.memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),wasWritable:()=>{b(this.observed)?.
-    role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:ne=>this.log(ne)});let uy=[
-    this.peerNetwork,Um(e,()=>Re.expireNearest()),Xt(o)&&o.hasServer&&Hm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new Qs(
-    s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new fs(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,o.hasServer&&new Es(v,s.memory,()=>this.memory.
-    saved.seenAsMaster),this.settingsGuard,s.snapshots&&new zs(e,E,f,()=>b(this.observed)?.loading===!1,ne=>this.executor.enqueueWrite("convert-data",ne)),sc(s.runDir)&&
-    new Gr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:xr,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=uy.filter(ne=>!!ne)}context;whenDecided;clock;counters=new xo;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new H(
-    nR);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:te=>this.log(te)});let ty=[
+    this.peerNetwork,Lm(e,()=>Re.expireNearest()),Xt(o)&&o.hasServer&&Dm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new ns(
+    s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new Ss(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,o.hasServer&&new Ps(v,s.memory,()=>this.memory.
+    saved.seenAsMaster),this.settingsGuard,s.snapshots&&new zs(e,E,f,()=>b(this.observed)?.loading===!1,te=>this.executor.enqueueWrite("convert-data",te)),yc(s.runDir)&&
+    new qr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:xr,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=ty.filter(te=>!!te)}context;whenDecided;clock;counters=new Ao;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new H(
+    rR);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
-    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Nm(this.
+    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Om(this.
     observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
-    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new wo({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
+    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new So({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
     i=>s(i,e.peerPort).host),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.driver.
     reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.
-    gateway=new So(this.context,{host:r,port:s})),this.observed.epochRecord&&this.executor.enqueueWrite("open-record",()=>this.recordFile.prepare()),this.peerNetwork.
+    gateway=new yo(this.context,{host:r,port:s})),this.observed.epochRecord&&this.executor.enqueueWrite("open-record",()=>this.recordFile.prepare()),this.peerNetwork.
     start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(gt(n))}stop(){return this.restartSnapshot.finish().catch(({message:e})=>this.log(
-    g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new H(rR)};try{(0,Po.watch)(
-    e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ta)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
+    g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new H(sR)};try{(0,xo.watch)(
+    e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(Ji)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
     this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(
     n)&&this.pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.
     accepted}`;s!==this.rolePasswords&&this.memory.member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.
     sentinels.cpu,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?
     r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.write(e)}catch(r){
-    throw setTimeout(()=>n(!1),sR),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.
+    throw setTimeout(()=>n(!1),oR),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.
     count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),
-    this.counters.role(O(n,e.now-Qm)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||
-    r.isDeposed;return b(this.observed)?.role==="master"&&!s}get mayLackData(){return this.memory.saved.restart!==void 0||!b(this.observed)||Ze(this.observed)}get isChangingMaster(){
-    let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Qm);return r||n.switchover.current!==void 0||wr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
-    this.lifecycle.poll(n);let s=(0,Po.existsSync)((0,Xa.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Gm(r,e.realNow)??e.
-    switchover;let o=M((0,Xa.join)(r,"promote"));e.promoteOrdered=o!==void 0,e.acceptsEmpty=o==="--empty"}};var eh=require("node:crypto"),Io=require("node:fs"),Er=require("node:path");var Zm="cli-password.",oR=6e4;function th(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    this.counters.role(O(n,e.now-Vm)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||
+    r.isDeposed;return b(this.observed)?.role==="master"&&!s}get mayLackData(){return this.memory.saved.restart!==void 0||!b(this.observed)||Je(this.observed)}get isChangingMaster(){
+    let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Vm);return r||n.switchover.current!==void 0||wr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
+    this.lifecycle.poll(n);let s=(0,xo.existsSync)((0,za.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=$m(r,e.realNow)??e.
+    switchover;let o=M((0,za.join)(r,"promote"));e.promoteOrdered=o!==void 0,e.acceptsEmpty=o==="--empty"}};var Ym=require("node:crypto"),Po=require("node:fs"),Er=require("node:path");var qm="cli-password.",iR=6e4;function Km(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=iR(t,e,r);for(let{path:a,modifiedAt:d}of nh(t.runDir,new RegExp(`^${Zm}`)))Date.now()-d>oR&&ee(a);let o=(0,Er.join)(t.runDir,`${Zm}${(0,eh.randomUUID)()}`);
+    tics":"default"),s=aR(t,e,r);for(let{path:a,modifiedAt:d}of zm(t.runDir,new RegExp(`^${qm}`)))Date.now()-d>iR&&ee(a);let o=(0,Er.join)(t.runDir,`${qm}${(0,Ym.randomUUID)()}`);
     Rt(o,`${s??""}
-    `);let i=[...aR(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function iR(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:$e(t);
+    `);let i=[...dR(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function aR(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:je(t);
     if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Se((0,Er.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return To(t,e);let a=r&&Ot.find(c=>c===n);if(a)return Me(To(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
-    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function To({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
+    let i=r?.default!=="closed";if(n==="default"&&i)return Oo(t,e);let a=r&&xt.find(c=>c===n);if(a)return xe(Oo(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
+    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Oo({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
     "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=ue.load(n,Se(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function aR(t,e){let n=$r(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
-    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=nh(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function dR(t,e){let n=$r(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=zm(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
     "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,Er.join)(o.path,K[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function nh(t,e){return(0,Io.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Er.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Io.statSync)(n,{throwIfNoEntry:!1})?.
-    mtimeMs??0}))}var _o=require("node:os"),td=require("node:timers/promises");var sh=require("node:crypto"),oh=require("node:net"),ih=require("node:path");async function ah(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=ko(t),d=(p,...f)=>Qe({...p,tls:a},f,2500,ve),c=async(p,f)=>Qa(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...F(t,"agent",cR(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Ur(m.reply):
-    void 0;return y?{...Qa(p,i,await d(y,"PING")),master:$p(y)}:Qa(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,gp)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Qa(t,e,n){let r=(0,oh.isIP)(t)===0?t.replace(
-    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Le(n)}}function cR({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
-    return ue.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function ko(t){if(!t.tls||!ft(t))return;let{value:e,fault:n}=mt(t.tls.dir,pt(t,t.tls));if(!e)
-    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function dh(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,
-    usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===""?[]:$e(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,ih.join)(
+    ey",i("key")]}function zm(t,e){return(0,Po.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Er.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Po.statSync)(n,{throwIfNoEntry:!1})?.
+    mtimeMs??0}))}var Io=require("node:os"),ed=require("node:timers/promises");var Qm=require("node:crypto"),Jm=require("node:net"),Zm=require("node:path");async function eh(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=To(t),d=(p,...f)=>De({...p,tls:a},f,2500,ve),c=async(p,f)=>Xa(p,f,await d(
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...j(t,"agent",lR(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Hr(m.reply):
+    void 0;return y?{...Xa(p,i,await d(y,"PING")),master:Jd(y)}:Xa(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
+    void 0?[]:n.map(p=>c(p,Xl)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Xa(t,e,n){let r=(0,Jm.isIP)(t)===0?t.replace(
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Me(n)}}function lR({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    return ue.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function To(t){if(!t.tls||!ut(t))return;let{value:e,fault:n}=pt(t.tls.dir,lt(t,t.tls));if(!e)
+    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function th(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,
+    usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===""?[]:je(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,Zm.join)(
     o,u))].map(u=>{let{value:p,fault:f}=Se(u);if(p===void 0)throw new Error(`A new pod could not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(
-    u=>ue.load(s,{},u)),l=new Yt(s,o,i);return{acceptedFor:await lR(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
-    u=>l.hashesOf(u).length>1)}}async function lR(t,e,n){let{local:r,hasServer:s,hasSentinel:o,redisPort:i,sentinelPort:a}=t,d=ko(t),c=new Set;for(let l of[...s?[i]:
-    [],...o?[a]:[]]){let u=async(f,m)=>{let y=await Qe({host:r,port:l,tls:d},["AUTH",f,m],2500,ve);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith(
-    "WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Le(y)}.`)},p=l===a&&await u("default",(0,sh.randomUUID)());for(let f of p?e:
-    ["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",Me(n,"agent"))&&c.add("agent")}return[...c]}var ch=8e3,uR=128,pR=5,mh=/^(agent|sentinel|gateway)-|^diagnose$/;async function hh(t,e){(0,_o.setPriority)(_o.constants.priority.PRIORITY_LOW);let n=["default",
-    Nc,...t.usersDir===void 0?[]:$e(t)],r=async i=>{let[a,d]=await Promise.all([fR(i),ph(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:SR(
+    u=>ue.load(s,{},u)),l=new Yt(s,o,i);return{acceptedFor:await uR(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
+    u=>l.hashesOf(u).length>1)}}async function uR(t,e,n){let{local:r,hasServer:s,hasSentinel:o,redisPort:i,sentinelPort:a}=t,d=To(t),c=new Set;for(let l of[...s?[i]:
+    [],...o?[a]:[]]){let u=async(f,m)=>{let y=await De({host:r,port:l,tls:d},["AUTH",f,m],2500,ve);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith(
+    "WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Me(y)}.`)},p=l===a&&await u("default",(0,Qm.randomUUID)());for(let f of p?e:
+    ["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",xe(n,"agent"))&&c.add("agent")}return[...c]}var nh=8e3,pR=128,fR=5,ah=/^(agent|sentinel|gateway)-|^diagnose$/;async function dh(t,e){(0,Io.setPriority)(Io.constants.priority.PRIORITY_LOW);let n=["default",
+    kc,...t.usersDir===void 0?[]:je(t)],r=async i=>{let[a,d]=await Promise.all([mR(i),oh(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:vR(
     i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    lh(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?lh(t,"sentinel",i=>ph(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function lh(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:ko(t),connectTimeoutMs:ch,...F(t,"diag\
-    nostics",To(t,e))},s=Mt.open(r,{limits:ve,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,ch);if(i.kind!=="reply")
-    throw new Error(Le(i));return i.reply})}finally{s.close()}}async function fR(t){let e=await uh(t);await(0,td.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([uh(
-    t),t("SLOWLOG","GET",String(uR)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=fe(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!mh.test(l)&&!c.endsWith(`:${n.get("\
-    master_port")}`),d=nn(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await hR(
-    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ys(d).slice(0,pR),readers:ed(d.map(Ul).filter(({bytes:c})=>c>0))}}async function uh(t){
-    let e=Ae(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||mR.test(n)))}var mR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function hR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:Ja(m),bytes:y}:
-    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:Fi(u)}});return Promise.all(i)}async function ph(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=nn(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Ot.some(d=>d===i);return!o||a||mh.
+    rh(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?rh(t,"sentinel",i=>oh(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function rh(t,e,n){let r={host:t.local,port:e==="redis"?t.redisPort:t.sentinelPort,tls:To(t),connectTimeoutMs:nh,...j(t,"diag\
+    nostics",Oo(t,e))},s=ft.open(r,{limits:ve,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,nh);if(i.kind!=="reply")
+    throw new Error(Me(i));return i.reply})}finally{s.close()}}async function mR(t){let e=await sh(t);await(0,ed.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([sh(
+    t),t("SLOWLOG","GET",String(pR)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=fe(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!ah.test(l)&&!c.endsWith(`:${n.get("\
+    master_port")}`),d=nn(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await yR(
+    t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:bs(d).slice(0,fR),readers:Za(d.map(Ql).filter(({bytes:c})=>c>0))}}async function sh(t){
+    let e=Ae(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||hR.test(n)))}var hR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function yR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:Qa(m),bytes:y}:
+    void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:Ci(u)}});return Promise.all(i)}async function oh(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=nn(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||xt.some(d=>d===i);return!o||a||ah.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
-    s("age-seconds"))}})}var yR=200,yh=5,gR=1e3,fh=120;async function SR(t,e,n){let r=[...ti(e)].map(([a,d])=>({db:a,keys:d})),s=new Za,o=performance.now()+n,i=!0;for(let[
+    s("age-seconds"))}})}var gR=200,ch=5,SR=1e3,ih=120;async function vR(t,e,n){let r=[...Zo(e)].map(([a,d])=>({db:a,keys:d})),s=new Ja,o=performance.now()+n,i=!0;for(let[
     a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let l="0";do{let u=performance.
-    now(),[p,f]=await t("SCAN",l,"COUNT",String(yR)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,v]of f.entries())s.add(d,v,m[y]);l=p,await(0,td.setTimeout)(
-    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Kd(e),isComplete:i}}function Ja(t){return t.length>fh?`${t.slice(0,
-    fh)}\u2026`:t}function vR(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Za=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
-    "number")return;let s=vR(n),o=this.patterns.size<gR||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
-    1,bytes:a+r}),r<=(this.largest[yh-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Ja(n));this.largest=ed([...d,{db:e,name:Ja(n),bytes:r}])}get result(){
-    let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:ed(e)}}};function ed(t){
-    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,yh)}var ad=require("node:fs"),Ar=require("node:path");var _h=require("node:fs/promises"),Gt=require("node:path");var No=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(ke+Ns)),this.checksum=
-    vh([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Ns).toString("latin1")),n=e?this.last.subarray(
-    0,-Ns):this.last;if(n.at(-ke-1)!==G.end&&!e)throw new L("the dump is truncated");wR(n.subarray(-ke),vh([n.subarray(0,-ke)],this.checksum))}};function wR(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new L("the dump is damaged: its checksum does not match")}var bR=0x95ac9329ac4bc9b5n,Rr=8,bn=new Int32Array(Rr*256),En=new Int32Array(
-    Rr*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^bR:e>>1n;bn[t]=Number(e>>32n),En[t]=Number(e&0xffffffffn)}for(let t=256;t<Rr*256;t++){
-    let[e,n]=[bn[t-256],En[t-256]];bn[t]=e>>>8^bn[n&255],En[t]=(n>>>8|e<<24)^En[n&255]}function gh(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Sh(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function vh(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Rr<=o.length;i+=Rr){let a=n^gh(o,i),d=r^gh(o,i+4);n=Sh(En,a,d),r=Sh(bn,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^En[a],r=r>>>8^bn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var ER=6,RR=255;function*wh(t){let e=ER;for(;e<t.length&&t[e]!==RR;){let{value:n,size:r}=AR(t,e);yield n,e+=r+MR(r)}}function AR(t,e){let n=t[e],r=(o,i)=>({value:t.
+    now(),[p,f]=await t("SCAN",l,"COUNT",String(gR)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,v]of f.entries())s.add(d,v,m[y]);l=p,await(0,ed.setTimeout)(
+    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Vd(e),isComplete:i}}function Qa(t){return t.length>ih?`${t.slice(0,
+    ih)}\u2026`:t}function wR(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ja=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
+    "number")return;let s=wR(n),o=this.patterns.size<SR||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
+    1,bytes:a+r}),r<=(this.largest[ch-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Qa(n));this.largest=Za([...d,{db:e,name:Qa(n),bytes:r}])}get result(){
+    let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:Za(e)}}};function Za(t){
+    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,ch)}var sd=require("node:fs"),Ar=require("node:path");var Rh=require("node:fs/promises"),Gt=require("node:path");var ko=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(_e+Is)),this.checksum=
+    ph([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Is).toString("latin1")),n=e?this.last.subarray(
+    0,-Is):this.last;if(n.at(-_e-1)!==Y.end&&!e)throw new D("the dump is truncated");bR(n.subarray(-_e),ph([n.subarray(0,-_e)],this.checksum))}};function bR(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new D("the dump is damaged: its checksum does not match")}var ER=0x95ac9329ac4bc9b5n,Rr=8,wn=new Int32Array(Rr*256),bn=new Int32Array(
+    Rr*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^ER:e>>1n;wn[t]=Number(e>>32n),bn[t]=Number(e&0xffffffffn)}for(let t=256;t<Rr*256;t++){
+    let[e,n]=[wn[t-256],bn[t-256]];wn[t]=e>>>8^wn[n&255],bn[t]=(n>>>8|e<<24)^bn[n&255]}function lh(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function uh(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function ph(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Rr<=o.length;i+=Rr){let a=n^lh(o,i),d=r^lh(o,i+4);n=uh(bn,a,d),r=uh(wn,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^bn[a],r=r>>>8^wn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var RR=6,AR=255;function*fh(t){let e=RR;for(;e<t.length&&t[e]!==AR;){let{value:n,size:r}=MR(t,e);yield n,e+=r+xR(r)}}function MR(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
-    return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new L(`invalid listpack element pref\
-    ix ${n}`)}function MR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var bh="vectorset";function xR(t){return JSON.stringify(t.toString("utf8",0,200))}function OR(t,e,n){return new er(`${t.name} cannot hold the key ${xR(e)}: it ${n}\
-    . Delete or convert the key, or use the source's engine.`,e)}function Eh(t,e,n){if(!(t.modules.filter(s=>s===bh==(e===bh)).length>0))throw n?OR(t,n,`has the mod\
-    ule type ${e}`):new er(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
-    he source.`)}function*Ah(t,e){let n=yield*t.byte();switch(n){case G.database:return{database:yield*t.length()};case G.expiresMs:return{expiresAt:yield*t.time()};case G.expires:
-    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case G.idle:return{idle:yield*t.length()};case G.frequency:return{frequency:yield*t.byte()};case G.function:
-    return{library:yield*t.string()};case G.sizes:return yield*ct(t,2),{};case G.slotInfo:return yield*ct(t,3),{};case G.aux:return yield*t.skipString(),yield*t.skipString(),
-    {};case G.moduleData:{let r=yield*sd(t);return e&&Eh(e,r),yield*od(t),{}}default:throw new Wt(`opcode ${n}`)}}var Mh=16,nd=8,PR=new Set([A.string,A.hashZipmap,A.
-    listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*xh(t,e){if(PR.has(e))return yield*t.skipString();
-    if($u.includes(e))return yield*IR(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*rd(t,yield*t.length());case A.hash:return yield*rd(
+    return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new D(`invalid listpack element pref\
+    ix ${n}`)}function xR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var mh="vectorset";function OR(t){return JSON.stringify(t.toString("utf8",0,200))}function PR(t,e,n){return new Qn(`${t.name} cannot hold the key ${OR(e)}: it ${n}\
+    . Delete or convert the key, or use the source's engine.`,e)}function hh(t,e,n){if(!(t.modules.filter(s=>s===mh==(e===mh)).length>0))throw n?PR(t,n,`has the mod\
+    ule type ${e}`):new Qn(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
+    he source.`)}function*TR(t,e){let n=yield*t.byte();switch(n){case Y.database:return{database:yield*t.length()};case Y.expiresMs:return{expiresAt:yield*t.time()};case Y.expires:
+    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case Y.idle:return{idle:yield*t.length()};case Y.frequency:return{frequency:yield*t.byte()};case Y.function:
+    return{library:yield*t.string()};case Y.sizes:return yield*at(t,2),{};case Y.slotInfo:return yield*at(t,3),{};case Y.aux:return yield*t.skipString(),yield*t.skipString(),
+    {};case Y.moduleData:{let r=yield*Sh(t);return e&&hh(e,r),yield*vh(t),{}}default:throw new on(`opcode ${n}`)}}var gh=16,td=8,IR=new Set([A.string,A.hashZipmap,A.
+    listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*kR(t,e){if(IR.has(e))return yield*t.skipString();
+    if(xu.includes(e))return yield*NR(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*nd(t,yield*t.length());case A.hash:return yield*nd(
     t,2*(yield*t.length()));case A.sortedSetAsText:return yield*bt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case A.sortedSet:
     return yield*bt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case A.listQuicklist2:return yield*bt(t,function*(){yield*t.length(),yield*t.skipString()});default:
-    throw new Wt(`value type ${e}`)}}function*bt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*ct(t,e){for(let n=e;n>0;n--)yield*t.length()}function*rd(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var TR="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*sd(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>TR[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*od(t){for(let e=yield*t.length();e!==0;e=
-    yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new L(
-    `invalid tag ${e} in a module's data`)}function*IR(t,e,n){yield*rd(t,2*(yield*t.length())),yield*ct(t,3),e>=A.stream2&&(yield*n(A.stream2,ct(t,5))),yield*bt(t,()=>kR(
-    t,e,n)),e>=A.stream4&&(yield*n(A.stream4,_R(t)))}function*kR(t,e,n){yield*t.skipString(),yield*ct(t,2),e>=A.stream2&&(yield*n(A.stream2,ct(t,1))),yield*bt(t,function*(){
-    yield*t.skip(Mh+nd),yield*t.length()}),yield*bt(t,function*(){yield*t.skipString(),yield*t.skip(nd),e>=A.stream3&&(yield*n(A.stream3,t.skip(nd))),yield*Rh(t)}),
-    e>=A.stream5&&(yield*n(A.stream5,Rh(t)))}function*Rh(t){let e=yield*t.length();return yield*t.skip(Mh*e),e>0}function*_R(t){yield*ct(t,2),yield*bt(t,function*(){
-    yield*t.skipString(),yield*bt(t,function*(){yield*t.skipString(),yield*ct(t,2)})}),yield*ct(t,2)}var Oh=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];
-    function*Ph(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)return NR(yield*t.string(),n);let s=yield*t.length();n.count?.(
+    throw new on(`value type ${e}`)}}function*bt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*at(t,e){for(let n=e;n>0;n--)yield*t.length()}function*nd(t,e){
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var _R="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Sh(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>_R[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*vh(t){for(let e=yield*t.length();e!==0;e=
+    yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new D(
+    `invalid tag ${e} in a module's data`)}function*NR(t,e,n){yield*nd(t,2*(yield*t.length())),yield*at(t,3),e>=A.stream2&&(yield*n(A.stream2,at(t,5))),yield*bt(t,()=>CR(
+    t,e,n)),e>=A.stream4&&(yield*n(A.stream4,LR(t)))}function*CR(t,e,n){yield*t.skipString(),yield*at(t,2),e>=A.stream2&&(yield*n(A.stream2,at(t,1))),yield*bt(t,function*(){
+    yield*t.skip(gh+td),yield*t.length()}),yield*bt(t,function*(){yield*t.skipString(),yield*t.skip(td),e>=A.stream3&&(yield*n(A.stream3,t.skip(td))),yield*yh(t)}),
+    e>=A.stream5&&(yield*n(A.stream5,yh(t)))}function*yh(t){let e=yield*t.length();return yield*t.skip(gh*e),e>0}function*LR(t){yield*at(t,2),yield*bt(t,function*(){
+    yield*t.skipString(),yield*bt(t,function*(){yield*t.skipString(),yield*at(t,2)})}),yield*at(t,2)}var DR=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];
+    function*FR(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)return $R(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===A.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===A.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function NR(t,e){let n=[...wh(t)];if(n.length%3!==0)throw new L("a hash has\
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var id=class extends an{*skipString(){yield*(yield*this.peek())===CR?this.string():super.skipString()}},CR=195;async function Th(t,e){let n=new id,r={end:0,keys:0,
-    announcedKeys:0},s=r;function*o(){zi(yield*n.take(Zn));let a=0;for(let d=yield*n.peek();d!==G.end;d=yield*n.peek())d>=G.lowest?a+=yield*LR(n,d):(yield*DR(n),s=r,
-    r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-n.position>1+ke)throw new L("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(
-    Buffer.from(a)),i.next().done)break;return r}catch(a){if(!(a instanceof L||a instanceof Wt))throw a;return s}}function*LR(t,e){if(e!==G.sizes)return yield*Ah(t),
-    0;yield*t.skip(1);let n=yield*t.length();return yield*t.length(),n}function*DR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*sd(
-    t),yield*od(t)):Oh.includes(n)?yield*Ph(t,n,{field:()=>{}}):yield*xh(t,n),t.position-e===3)throw new L("the dump is filled with zeros")}var Ih=Buffer.from(`\r
-    *`);async function Nh(t,e,n){let{base:r,increments:s,position:o,fault:i}=await cn(t,"",e),a=await FR(r),d=await jR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function $R(t,e){let n=[...fh(t)];if(n.length%3!==0)throw new D("a hash has\
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var rd=class extends Jn{*skipString(){yield*(yield*this.
+    peek())===jR?this.string():super.skipString()}},jR=195;async function wh(t,e){let n=new rd,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Wi(yield*n.take(Xn));
+    let a=0;for(let d=yield*n.peek();d!==Y.end;d=yield*n.peek())d>=Y.lowest?a+=yield*BR(n,d):(yield*WR(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-
+    n.position>1+_e)throw new D("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.next().done)break;return r}catch(a){
+    if(!(a instanceof D||a instanceof on))throw a;return s}}function*BR(t,e){if(e!==Y.sizes)return yield*TR(t),0;yield*t.skip(1);let n=yield*t.length();return yield*t.
+    length(),n}function*WR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*Sh(t),yield*vh(t)):DR.includes(n)?yield*FR(t,n,{field:()=>{}}):
+    yield*kR(t,n),t.position-e===3)throw new D("the dump is filled with zeros")}var bh=Buffer.from(`\r
+    *`);async function Ah(t,e,n){let{base:r,increments:s,position:o,fault:i}=await dn(t,"",e),a=await UR(r),d=await VR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
     .`],...a.report,...d.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not show how up to date they\
-     are."],l=is({base:sr,increments:[or]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Gt.join)(u,sr),kh(a)),await Q((0,Gt.join)(u,
-    or),kh(d)),await Q((0,Gt.join)(u,et),l)}}}async function*kh({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:Ue(e.path,e)}async function FR(t){if(t===void 0)
-    return{pieces:Ki(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Gt.basename)(t),{size:n}=await(0,_h.stat)(t);if(await $R(
-    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=Ue(t,{start:0,end:await as(t)}),{end:s,keys:o,announcedKeys:i}=await Th(
-    r,n);if(o===0)return{pieces:Ki(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(G.end),Buffer.alloc(ke)]),d=s+a.length===n?`all ${o} keys a\
+     are."],l=us({base:or,increments:[ir]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Gt.join)(u,or),Eh(a)),await Q((0,Gt.join)(u,
+    ir),Eh(d)),await Q((0,Gt.join)(u,Ze),l)}}}async function*Eh({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:He(e.path,e)}async function UR(t){if(t===void 0)
+    return{pieces:Bi(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Gt.basename)(t),{size:n}=await(0,Rh.stat)(t);if(await HR(
+    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=He(t,{start:0,end:await ps(t)}),{end:s,keys:o,announcedKeys:i}=await wh(
+    r,n);if(o===0)return{pieces:Bi(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(Y.end),Buffer.alloc(_e)]),d=s+a.length===n?`all ${o} keys a\
     re readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases afte\
-    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function $R(t,e){let n=new No(Buffer.alloc(ke));for await(let r of Ue(t,{start:0,
-    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof L)return!1;throw r}}async function jR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
-    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Gt.join)(t,a),y=n?c.slice(0,1):await BR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
-    start>0&&c.includes(w);r.push(...P?[Ql]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
-    w.end&&w.end-w.start!==Ss.length);for(let w of E)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
-    hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function BR(t,{
-    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await WR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function WR(t,e){
-    let n=new sn(void 0);for(let r=e.start;r<e.end;){let s=await rn(t,{start:r,end:e.end},Ih);if(s===void 0)break;let o=s+Ih.length-1,{end:i,lastCommand:a,invalidAt:d=e.
-    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var UR=3e3;async function lt({local:t,agentPort:e}){return vu({host:t,port:e,path:"/status?refresh",timeout:UR})}var HR=1e3,VR=["INFO","replication","persistence","keyspace"];async function Dh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=jt(t.dataDir),a=i?.phase===
-    "receiving"||i?.phase==="promoting";a&&await KR(t,e==="--incomplete");let d=new un(t.dataDir).read()===void 0,c=await lt(t).then(S=>Kr(S).isCandidate,()=>!1),l=_r(
+    r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function HR(t,e){let n=new ko(Buffer.alloc(_e));for await(let r of He(t,{start:0,
+    end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof D)return!1;throw r}}async function VR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
+    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Gt.join)(t,a),y=n?c.slice(0,1):await GR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
+    start>0&&c.includes(w);r.push(...P?[iu]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
+    w.end&&w.end-w.start!==Rs.length);for(let w of E)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
+    hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function GR(t,{
+    readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await qR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function qR(t,e){
+    let n=new sn(void 0);for(let r=e.start;r<e.end;){let s=await rn(t,{start:r,end:e.end},bh);if(s===void 0)break;let o=s+bh.length-1,{end:i,lastCommand:a,invalidAt:d=e.
+    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var YR=3e3;async function dt({local:t,agentPort:e}){return Fc({host:t,port:e,path:"/status?refresh",timeout:YR})}var KR=1e3,zR=["INFO","replication","persistence","keyspace"];async function Oh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=jt(t.dataDir),a=i?.phase===
+    "receiving"||i?.phase==="promoting";a&&await ZR(t,e==="--incomplete");let d=new un(t.dataDir).read()===void 0,c=await dt(t).then(S=>Kr(S).isCandidate,()=>!1),l=_r(
     t);if(!l)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let u=t.passwordFile,p=u===void 0?ue.
-    none():ue.load(r,Se(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=zR(t,l),m=[];for(let[S,E]of Lr(t,l).
-    servers.entries()){let w=await GR(t,f(E,o),p),P=Qt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
-     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?Br(w):void 0})}let y=(0,ad.existsSync)((0,Ar.join)(n,"redis.waiting"));if(!a&&!y&&
-    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await YR(t,
-    e==="--empty");let v=a?"":qR(m,t.ordinal);return Y((0,Ar.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function GR(t,e,{
-    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...F(t,"agent",s)},i=await Qe(o,VR,HR,ve);if(i.kind!=="denied")return i.kind==="reply"?String(
-    i.reply):""}return""}function qR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?fn(
-    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${Qp({kept:n,destroyed:r}).replace(`
-    `,". ").replace(/ +/g," ")}.`}async function YR(t,e){let{memory:n,known:r}=JSON.parse(await lt(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
-    {}).map(u=>u.report),i=s&&ga(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new Ut(t.dataDir,t.persistent,t.snapshots),
-    {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?Ei(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
-    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!Je(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
-     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function KR(t,e){let{incarnation:n}=JSON.parse(await lt(
+    none():ue.load(r,Se(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=eA(t,l),m=[];for(let[S,E]of Lr(t,l).
+    servers.entries()){let w=await XR(t,f(E,o),p),P=Qt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
+     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?Br(w):void 0})}let y=(0,sd.existsSync)((0,Ar.join)(n,"redis.waiting"));if(!a&&!y&&
+    !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await JR(t,
+    e==="--empty");let v=a?"":QR(m,t.ordinal);return q((0,Ar.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function XR(t,e,{
+    used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...j(t,"agent",s)},i=await De(o,zR,KR,ve);if(i.kind!=="denied")return i.kind==="reply"?String(
+    i.reply):""}return""}function QR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?fn(
+    {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${qp({kept:n,destroyed:r}).replace(`
+    `,". ").replace(/ +/g," ")}.`}async function JR(t,e){let{memory:n,known:r}=JSON.parse(await dt(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
+    {}).map(u=>u.report),i=s&&ma(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new Bt(t.dataDir,t.persistent,t.snapshots),
+    {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?vi(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
+    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!yt(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
+     this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function ZR(t,e){let{incarnation:n}=JSON.parse(await dt(
     t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||t.ordinal!==
     r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error("A \
     mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'mig\
     rateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
-    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function zR(t,e){let{tls:n,runDir:r,local:s}=t;if(!n)return Pn(
-    t,void 0,e);let{value:o,fault:i}=mt(n.dir,pt(t,n));if(!o)throw new Error(`tls: ${i}. Nothing was done.`);return Pn(t,new Kt({tls:n,runDir:r,local:s},o),e)}var Ch=[
-    "--apply","--stop-at-damage"];async function Fh(t,e,n){let r=e.find(m=>!Ch.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}'. Use ${Ch.join(
-    " or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new Ut(s,i,a),c=jt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await rr(s):d.damagedSource();
-    if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await Nh(u,c,e.includes("--stop-at-damage"));l.repair==="shortened"&&
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function eA(t,e){let{tls:n,runDir:r,local:s}=t;if(!n)return On(
+    t,void 0,e);let{value:o,fault:i}=pt(n.dir,lt(t,n));if(!o)throw new Error(`tls: ${i}. Nothing was done.`);return On(t,new Kt({tls:n,runDir:r,local:s},o),e)}var Mh=[
+    "--apply","--stop-at-damage"];async function Ph(t,e,n){let r=e.find(m=>!Mh.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}'. Use ${Mh.join(
+    " or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new Bt(s,i,a),c=jt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await tr(s):d.damagedSource();
+    if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await Ah(u,c,e.includes("--stop-at-damage"));l.repair==="shortened"&&
     l.fault===void 0&&n("MISSING: the last writes, which were lost with the end of a file.");for(let m of p.report)n(m);if(!e.includes("--apply"))return n("Nothing \
-    was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await Lh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await Lh(t)),Y((0,Ar.join)(
-    o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function Lh(t){let{memory:e}=JSON.
-    parse(await lt(t)),{report:n}=e?.member??{};if(!((0,ad.existsSync)((0,Ar.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.choice||!n.ballot.
+    was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await xh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await xh(t)),q((0,Ar.join)(
+    o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function xh(t){let{memory:e}=JSON.
+    parse(await dt(t)),{report:n}=e?.member??{};if(!((0,sd.existsSync)((0,Ar.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.choice||!n.ballot.
     isWritable)throw new Error("Nothing was done, because this server is not waiting for a master. If the topology has a master, the server syncs from it. Otherwise\
-    , delete this pod, and run the command again.");return n.position}var jh=require("node:crypto"),Bh=require("node:path"),Wh=require("node:timers/promises");async function Uh(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,jh.randomUUID)(),
-    o=(0,Bh.join)(t.runDir,Ro);if(!Ao(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,Wh.setTimeout)(250);let d=(await lt(t).then(Kr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    , delete this pod, and run the command again.");return n.position}var Ih=require("node:crypto"),kh=require("node:path"),_h=require("node:timers/promises");async function Nh(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ih.randomUUID)(),
+    o=(0,kh.join)(t.runDir,bo);if(!Eo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,_h.setTimeout)(250);let d=(await dt(t).then(Kr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&M(o)?.includes(s))return ee(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no \
-    result within ${4e4/1e3} s. It may have been restarted.`)}var Co=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    result within ${4e4/1e3} s. It may have been restarted.`)}var _o=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
-    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Qh=require("node:timers/promises");var Lo=5e3,dd=["redis","sentinel","master","replica"],cd={reason:"the topology is receiving data",certain:!0};function Hh(t,e,n,r){let s=e.incarnation?.record?.
-    phase;if(s==="receiving"||s==="promoting")return QR(t,e);if(t==="sentinel")return qt(eA(e,r));let o=qt(ZR(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
-    contact==="refused"};if(t!=="redis")return t==="master"?tA(e,n,r):nA(e,r)}function QR(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&JR(e))return;
-    if(t!=="redis")return cd;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:qt(`the server does not reply (${s})`)}function JR(t){let{contact:e,
-    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(ll(n)||Je(t))}function ZR({plan:t,
-    servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.
-    contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>Lo)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loadi\
-    ng data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to \
-    its master ${s.master}`}function eA({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.
-    contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>Lo?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:
-    r.view.master===""?"the Sentinel reports no master":void 0}function tA(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return Rn("the server \
-    is a replica");if(e.saved.fenced)return Rn("the master is isolated, and its writes are paused");if(vr(e.switchover))return Rn("a switchover is in progress");if(e.
-    member.isDeposed)return Rn("another master is being elected");let s=_(t,n-Lo),o=N(r.sentinels.length);if(s.answered<o)return qt(`${s.answered} of ${r.sentinels.
-    length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return qt("the Sentinels report two masters");if(s.master!==r.me)return Rn(`the Sentinels \
-    report ${s.master} as master`);if(!(s.votes>=o))return qt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function nA(t,e){let{
-    plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return Rn("the server is the master");let s=_(t,e-Lo).master;return s===r.master?void 0:qt(`the rep\
-    lica replicates from ${r.master}, but the Sentinels report ${s} as master`)}function Rn(t){return{reason:t,certain:!0}}function qt(t){return t===void 0?void 0:{
-    reason:t,certain:!1}}function T(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ee(t,e,n){return{...T(t,e,n),type:"counter"}}function ld(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${rA(a)} ${d}`)]).join(`
+    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Dh=require("node:timers/promises");function T(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ee(t,e,n){return{...T(t,e,n),type:"counter"}}function od(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${nA(a)} ${d}`)]).join(`
     `)}
-    `}function Et(t){return t?1:0}function rA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${sA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function sA(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Vh=5e3,oA=1e4;function Gh(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=_(e,i-Vh);return ld("redis_sentinel_agent_",[Yh(),
-    aA(o),...o.workload?dA(o.workload):[],...e.plan.hasServer?cA(t):[],...iA(e.incarnation?.record),T("sentinels_reachable","Number of Sentinels that have reported \
-    a master in the last five seconds.",d.answered),T("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===
-    void 0?0:d.votes),T("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Kh(uA(t)),T("last_switchover_seconds","Ho\
-    w long writes were paused in the last switchover.",Do(n.switchover.lastMs)),Ee("failovers_total","Number of failovers that this agent performed, or announced to\
-     the Sentinels.",r.failovers),T("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?
-    [[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),T("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",
-    Do(n.failover.lastCrashMs)),Ee("stalls_total","Number of times that the agent process was stalled.",s.stalls),Ee("stalled_seconds_total","Total time that the ag\
-    ent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),T("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
-    1e3),Ee("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),T("certificate_expire\
-    s_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),T("resident_memory_bytes","Resident memory of the agent.",
-    process.memoryUsage.rss())])}function qh(t,e){return ld("redis_sentinel_agent_",[Yh(),...Kh([...t].map(zh(e)))])}function Yh(){return T("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function iA(t){return[T("phase","1 for the topology's current phase (such as ac\
-    tive), otherwise 0. Read from this pod's volume.",As.map(e=>[{phase:e},Et(t?.phase===e)])),T("load_failed","Whether importing the topology's data has failed.",Et(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function aA(t){let e=new Map(qs(t).map(({type:n,reason:r})=>[n,r]));return T("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",la.map(([n])=>[{type:n,reason:e.get(n)??""},Et(e.has(n))]))}function dA({usedMemory:t,
-    maxmemory:e,clients:n,counters:r}){return[T("server_memory_used_bytes","Memory that counts towards maxmemory.",t),T("server_maxmemory_bytes","The maxmemory sett\
-    ing of the server.",e),T("server_clients","Number of connections that count towards maxclients.",n),Ee("server_commands_total","Number of commands that the serv\
-    er has executed.",r.commands),Ee("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Ee("server_cpu_seconds_total","CPU time of th\
-    e server's main thread.",r.cpuSeconds),Ee("server_errors_total","Number of error replies.",r.errors),Ee("server_evicted_keys_total","Number of keys evicted beca\
-    use of maxmemory.",r.evictedKeys),Ee("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",Gs.map(s=>[{limit:s},r[s]]))]}function cA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,memoryLimit:i}=n,a=O(C(t),r-Vh);return[T(
-    "server_up","Whether the server of this pod replies.",Et(a!==void 0)),T("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
-    master"},Et(a?.role==="master")],[{role:"replica"},Et(a?.role==="replica")]]),T("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
-    erved the server of this pod as master.",Do(e.masterSince)),T("server_link_up","Whether the replica is connected to its master.",Et(a?.role==="replica"&&a.linkUp)),
-    T("server_offset_bytes","The replication offset of the server.",a?.offset),...lA(t,a),Ee("server_unresponsive_total","Number of times that the server was unresp\
-    onsive for at least half a second.",e.silences),T("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",e.longestSilenceMs/
-    1e3),T("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",Do(o)),T("server_memory_limit_byte\
-    s","Memory limit of the server container.",i?.limit),T("volume_size_bytes","Size of the data volume.",s?.size),T("volume_available_bytes","Free space on the dat\
-    a volume.",s?.available)]}function ud({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=(t.maxLag||oA)).length}function lA(t,e){if(e?.role!=="m\
-    aster")return[];let{offset:n,replicas:r}=e,s=o=>r.map(i=>[{ordinal:String(t.plan.servers.indexOf(i.address))},o(i)]);return[T("replicas_in_sync","Number of conn\
-    ected replicas whose lag is within the limit.",ud(t,e)),T("replica_lag_seconds","Time since the last acknowledgement from each replica.",s(({lagMs:o})=>o/1e3)),
-    T("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(0,n-o.offset)))]}function Kh(t){return[T("waiti\
-    ng","1 for each component of this pod that is waiting, with the reason as a label.",t.map(([e])=>[e,1])),T("waiting_seconds","How long a component of this pod h\
-    as been waiting. A change of reason does not reset it.",t)]}function uA({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),
-    r.map(zh(n))}function zh(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Do(t){return t===void 0?void 0:t/1e3}var pA=3e4,fA={reason:"the pod does not accept clients yet",certain:!1};function Jh(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
-    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>pA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
-    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=Hh(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
-    return l??(u?.isOpen===!1?fA:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,refresh:d=>Promise.race([Promise.all([r?.refresh(),i()?.workload?.
-    refresh()]),(0,Qh.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return qh(e.reasons,t.realNow());let{observed:c,memory:l,decision:u,counters:p}=d,f=Xh(
-    d,r);return Gh({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){let d=i();if(!d)return{version:Yr,waiting:e.
-    all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no password",v=Xh(d,r);return{
-    version:Yr,conditions:qs(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(m),fenced:l.saved.fenced,
+    `}function Et(t){return t?1:0}function nA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${rA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function rA(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var No=5e3,id=["redis","sentinel","master","replica"],ad={reason:"the topology is receiving data",certain:!0};function Ch(t,e,n,r){let s=e.incarnation?.record?.
+    phase;if(s==="receiving"||s==="promoting")return sA(t,e);if(t==="sentinel")return qt(aA(e,r));let o=qt(iA(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
+    contact==="refused"};if(t!=="redis")return t==="master"?dA(e,n,r):cA(e,r)}function sA(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&oA(e))return;
+    if(t!=="redis")return ad;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:qt(`the server does not reply (${s})`)}function oA(t){let{contact:e,
+    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(gl(n)||yt(t))}function iA({plan:t,
+    servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.
+    contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>No)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loadi\
+    ng data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to \
+    its master ${s.master}`}function aA({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.
+    contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>No?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:
+    r.view.master===""?"the Sentinel reports no master":void 0}function dA(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return En("the server \
+    is a replica");if(e.saved.fenced)return En("the master is isolated, and its writes are paused");if(vr(e.switchover))return En("a switchover is in progress");if(e.
+    member.isDeposed)return En("another master is being elected");let s=_(t,n-No),o=N(r.sentinels.length);if(s.answered<o)return qt(`${s.answered} of ${r.sentinels.
+    length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return qt("the Sentinels report two masters");if(s.master!==r.me)return En(`the Sentinels \
+    report ${s.master} as master`);if(!(s.votes>=o))return qt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function cA(t,e){let{
+    plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return En("the server is the master");let s=_(t,e-No).master;return s===r.master?void 0:qt(`the rep\
+    lica replicates from ${r.master}, but the Sentinels report ${s} as master`)}function En(t){return{reason:t,certain:!0}}function qt(t){return t===void 0?void 0:{
+    reason:t,certain:!1}}var lA=3e4,uA={reason:"the pod does not accept clients yet",certain:!1};function Fh(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
+    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>lA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
+    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=Ch(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
+    return l??(u?.isOpen===!1?uA:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,refresh:d=>Promise.race([Promise.all([r?.refresh(),i()?.workload?.
+    refresh()]),(0,Dh.setTimeout)(d,void 0,{ref:!1})]),metrics(){let d=i();if(!d)return hA(e.reasons,t.realNow());let{observed:c,memory:l,decision:u,counters:p}=d,f=Lh(
+    d,r);return mA({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){let d=i();if(!d)return{version:Yr,waiting:e.
+    all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no password",v=Lh(d,r);return{
+    version:Yr,conditions:aa(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(m),fenced:l.saved.fenced,
     isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:wr(l),why:{...p,password:y,staleVotes:d.staleVotes?.why},transition:o,
     ...s.length>0&&{listeners:Object.fromEntries(s.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,settingChanges:v.
-    settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}var mA={reason:"GatewayDown",message:"\
-    the gateway, through which clients connect, is down."};function Xh(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(n),a=s?.refusal??(n.isGatewayDown?mA:void 0),
-    {minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:ud(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.saved.fenced,workload:i&&s?.history.status(
+    settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}var pA={reason:"GatewayDown",message:"\
+    the gateway, through which clients connect, is down."};function Lh(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(n),a=s?.refusal??(n.isGatewayDown?pA:void 0),
+    {minReplicas:d}=n.plan;return{master:i?.role==="master"?{replicasInSync:Bh(n,i),minReplicas:d,refusal:a}:void 0,isFenced:r.saved.fenced,workload:i&&s?.history.status(
     o.now()),volume:e?.last,certificate:t.renewal?.status,clockAheadMs:t.clockSkew?.aheadMs,memoryLimit:t.memoryLimit?.status,settingChanges:t.settingsGuard.status,
-    changedUsers:i&&s?.changedUsers}}var Fo=require("node:crypto");function pd(t,e){return(0,Fo.createHmac)("sha256",e).update(t).digest("hex")}function Zh(t,e,n){return pd(`switchover ${t} ${e}`,n)}
-    function fd(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Fo.timingSafeEqual)(n,r)}function ey(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var hA=200,yA=wn+100;function ty({port:t,bind:e,endpoints:n,longPolls:r}){let s=a=>vA(a,n.incarnation(),r),o=({request:a})=>EA(a,n.switchover()),i=()=>({status:200,
-    body:Mc(n.status()),contentType:"application/json"});return gu({port:t,host:gt(e),signedPost:{[on]:s,[Am]:o},get:{[on]:s,"/livez":()=>Ps(n.livez()),"/startedz":()=>Ps(
-    n.startedz()),"/readyz":a=>gA(a,n),"/metrics":()=>n.refresh(hA).then(()=>Su(n.metrics())),"/status":({query:a})=>a.has("refresh")?n.refresh(yA).then(i):i()}})}function gA({
-    query:t},e){let n=dd.find(r=>r===t.get("of"));return n?Ps(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${dd.join(", ")}, got '${t.get("of")??""}'`}}
-    var SA=2e3;async function vA({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return wA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,SA,t.socket),Ts(s.status)}async function wA(t,{driver:e,
-    passwords:n}){if(Number(t.headers["content-length"])>Yn)return{status:413,body:`The request body must not exceed ${Yn} bytes.`};try{let{text:r,value:s}=await ks(
-    t);if(!bA(r,String(t.headers[Hi]),n))return{status:401,body:"The signature is invalid. Sign the request body with the topology's password."};let o=xu(s),i=await new Promise(
-    a=>e.submit(o,a));return i.refusal!==void 0?{...Ts(i),status:409}:{...Ts(i),status:i.phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is \
-    invalid: ${r.message}.`}}}function bA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==void 0);return(s.length===0?[""]:s.flatMap(i=>[i,Me(i,"replication")])).
-    some(i=>fd(e,pd(t,i)))}async function EA(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await ks(t);return RA(n,String(t.headers[Hi]),
-    e)?Ao(e.settings.runDir,Ka(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,
+    changedUsers:i&&s?.changedUsers}}var $h=5e3,fA=1e4;function mA(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=_(e,i-$h);return od(
+    "redis_sentinel_agent_",[jh(),gA(o),...o.workload?SA(o.workload):[],...e.plan.hasServer?vA(t):[],...yA(e.incarnation?.record),T("sentinels_reachable","Number of\
+     Sentinels that have reported a master in the last five seconds.",d.answered),T("sentinels_agreeing","Number of Sentinels that report the same master in the new\
+    est configuration epoch.",d.master===void 0?0:d.votes),T("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Wh(bA(
+    t)),T("last_switchover_seconds","How long writes were paused in the last switchover.",Co(n.switchover.lastMs)),Ee("failovers_total","Number of failovers that th\
+    is agent performed, or announced to the Sentinels.",r.failovers),T("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total,\
+     with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),T("last_failover_seconds","Time from the last crash of\
+     this master to the promotion of a replica.",Co(n.failover.lastCrashMs)),Ee("stalls_total","Number of times that the agent process was stalled.",s.stalls),Ee("s\
+    talled_seconds_total","Total time that the agent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),T("longest_stall_seconds","Duration o\
+    f the longest stall of the agent.",s.longestStallMs/1e3),Ee("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(
+    ([c,l])=>[{decision:c},l])),T("certificate_expires_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),T("resi\
+    dent_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function hA(t,e){return od("redis_sentinel_agent_",[jh(),...Wh([...t].map(Uh(e)))])}
+    function jh(){return T("build_info","Always 1. The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function yA(t){return[T("phase",
+    "1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volume.",ks.map(e=>[{phase:e},Et(t?.phase===e)])),T("load_failed","Wheth\
+    er importing the topology's data has failed.",Et(t?.phase==="receiving"&&t.load?.state==="failed"))]}function gA(t){let e=new Map(aa(t).map(({type:n,reason:r})=>[
+    n,r]));return T("condition","Whether the condition in the type label is true for this pod. If so, the reason label names the cause.",ia.map(([n])=>[{type:n,reason:e.
+    get(n)??""},Et(e.has(n))]))}function SA({usedMemory:t,maxmemory:e,clients:n,counters:r}){return[T("server_memory_used_bytes","Memory that counts towards maxmemo\
+    ry.",t),T("server_maxmemory_bytes","The maxmemory setting of the server.",e),T("server_clients","Number of connections that count towards maxclients.",n),Ee("se\
+    rver_commands_total","Number of commands that the server has executed.",r.commands),Ee("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),
+    Ee("server_cpu_seconds_total","CPU time of the server's main thread.",r.cpuSeconds),Ee("server_errors_total","Number of error replies.",r.errors),Ee("server_evi\
+    cted_keys_total","Number of keys evicted because of maxmemory.",r.evictedKeys),Ee("server_clients_disconnected_total","Number of clients that the server has dis\
+    connected or rejected, by the limit that was exceeded.",qs.map(s=>[{limit:s},r[s]]))]}function vA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,
+    memoryLimit:i}=n,a=O(C(t),r-$h);return[T("server_up","Whether the server of this pod replies.",Et(a!==void 0)),T("server_role","1 if this pod's server has the r\
+    ole in the role label, otherwise 0.",[[{role:"master"},Et(a?.role==="master")],[{role:"replica"},Et(a?.role==="replica")]]),T("server_master_since_timestamp_sec\
+    onds","Unix time at which this agent first observed the server of this pod as master.",Co(e.masterSince)),T("server_link_up","Whether the replica is connected t\
+    o its master.",Et(a?.role==="replica"&&a.linkUp)),T("server_offset_bytes","The replication offset of the server.",a?.offset),...wA(t,a),Ee("server_unresponsive_\
+    total","Number of times that the server was unresponsive for at least half a second.",e.silences),T("server_longest_unresponsive_seconds","The longest period fo\
+    r which the server was unresponsive.",e.longestSilenceMs/1e3),T("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Pos\
+    itive if it is ahead.",Co(o)),T("server_memory_limit_bytes","Memory limit of the server container.",i?.limit),T("volume_size_bytes","Size of the data volume.",s?.
+    size),T("volume_available_bytes","Free space on the data volume.",s?.available)]}function Bh({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=
+    (t.maxLag||fA)).length}function wA(t,e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=o=>r.map(i=>[{ordinal:String(t.plan.servers.indexOf(i.address))},
+    o(i)]);return[T("replicas_in_sync","Number of connected replicas whose lag is within the limit.",Bh(t,e)),T("replica_lag_seconds","Time since the last acknowled\
+    gement from each replica.",s(({lagMs:o})=>o/1e3)),T("replica_behind_bytes","Bytes of the replication stream that each replica has not acknowledged.",s(o=>Math.max(
+    0,n-o.offset)))]}function Wh(t){return[T("waiting","1 for each component of this pod that is waiting, with the reason as a label.",t.map(([e])=>[e,1])),T("waiti\
+    ng_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function bA({decision:t,waiting:e,now:n}){let r=[...e];
+    return t?.waiting&&r.push(["server",t.waiting]),r.map(Uh(n))}function Uh(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Co(t){
+    return t===void 0?void 0:t/1e3}var Lo=require("node:crypto");function dd(t,e){return(0,Lo.createHmac)("sha256",e).update(t).digest("hex")}function Hh(t,e,n){return dd(`switchover ${t} ${e}`,n)}
+    function cd(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Lo.timingSafeEqual)(n,r)}function Vh(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var EA=200,RA=vn+100;function Gh({port:t,bind:e,endpoints:n,longPolls:r}){let s=a=>xA(a,n.incarnation(),r),o=({request:a})=>TA(a,n.switchover()),i=()=>({status:200,
+    body:Rc(n.status()),contentType:"application/json"});return Lc({port:t,host:gt(e),signedPost:{[cn]:s,[Sm]:o},get:{[cn]:s,"/livez":()=>Jr(n.livez()),"/startedz":()=>Jr(
+    n.startedz()),"/readyz":a=>AA(a,n),"/metrics":()=>n.refresh(EA).then(()=>Dc(n.metrics())),"/status":({query:a})=>a.has("refresh")?n.refresh(RA).then(i):i()}})}function AA({
+    query:t},e){let n=id.find(r=>r===t.get("of"));return n?Jr(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${id.join(", ")}, got '${t.get("of")??""}'`}}
+    var MA=2e3;async function xA({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return OA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,MA,t.socket),Zr(s.status)}async function OA(t,{driver:e,
+    passwords:n}){if(Number(t.headers["content-length"])>nr)return{status:413,body:`The request body must not exceed ${nr} bytes.`};try{let{text:r,value:s}=await Cs(
+    t);if(!PA(r,String(t.headers[qi]),n))return{status:401,body:"The signature is invalid. Sign the request body with the topology's password."};let o=Zu(s),i=await new Promise(
+    a=>e.submit(o,a));return i.refusal!==void 0?{...Zr(i),status:409}:{...Zr(i),status:i.phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is \
+    invalid: ${r.message}.`}}}function PA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==void 0);return(s.length===0?[""]:s.flatMap(i=>[i,xe(i,"replication")])).
+    some(i=>cd(e,dd(t,i)))}async function TA(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Cs(t);return IA(n,String(t.headers[qi]),
+    e)?Eo(e.settings.runDir,Ya(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,
     body:"The signature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was\
-     not accepted: ${n.message}.`}}}function RA(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.
-    hashesOf(a)??[];return[Ye(o),Ye(i),...d].some(l=>fd(e,Zh(n.topology,t,l)))}var $o=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{
-    promise:s,resolve:o}=ey(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await ai(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};function ny(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Yd(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>$c(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var ry=require("node:events"),sy=require("node:net");function oy(t){let e=t("master");return e?t("replica")?e===cd?"receiving":e.certain?"none":"unsure":"replica":"master"}var AA=5e3,MA=2e3,xA=1024,OA=/^\n{1,64}$/,
-    jo=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,sy.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=MA,await(0,ry.once)(r.listen({port:e,host:gt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),AA).unref(),
+     not accepted: ${n.message}.`}}}function IA(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.
+    hashesOf(a)??[];return[Ke(o),Ke(i),...d].some(l=>cd(e,Hh(n.topology,t,l)))}var Do=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{
+    promise:s,resolve:o}=Vh(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await ti(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};function qh(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Hd(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wc(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Yh=require("node:events"),Kh=require("node:net");function zh(t){let e=t("master");return e?t("replica")?e===ad?"receiving":e.certain?"none":"unsure":"replica":"master"}var kA=5e3,_A=2e3,NA=1024,CA=/^\n{1,64}$/,
+    Fo=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,Kh.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=_A,await(0,Yh.once)(r.listen({port:e,host:gt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),kA).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>xA?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>OA.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>NA?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>CA.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var Mr=require("node:net");var PA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},TA=22,IA=3e5,kA=4,_A=511,Bo=class{constructor(e){this.props=e;this.limits=
-    {...PA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/kA)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    `)}};var Mr=require("node:net");var LA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},DA=22,FA=3e5,$A=4,jA=511,$o=class{constructor(e){this.props=e;this.limits=
+    {...LA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/$A)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Mr.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:IA},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Mr.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:FA},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:_A,host:gt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(B(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:jA,host:gt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(B(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
-    props,r=new md(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
+    props,r=new ld(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
-    close(),await this.tryToOpen())}engineListens(){return this.probing??=NA(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function NA({host:t,
+    close(),await this.tryToOpen())}engineListens(){return this.probing??=BA(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function BA({host:t,
     plain:e}){return new Promise(n=>{let r=(0,Mr.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
-    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var md=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
+    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ld=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===TA?s:r,a=(0,Mr.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===DA?s:r,a=(0,Mr.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
-    destroySoon()})}};var CA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
-    | test-password | diagnose SCAN_MS]",An;async function LA(t){let e=Wp(process.env);if(t.length===0)return DA(e);if(t[0]==="connect"){let n=await ah(e,t.slice(1));
+    destroySoon()})}};var WA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
+    | test-password | diagnose SCAN_MS]",Rn;async function UA(t){let e=Dp(process.env);if(t.length===0)return HA(e);if(t[0]==="connect"){let n=await eh(e,t.slice(1));
     process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Wo(()=>Uh(e,t.slice(1)));if(t[0]==="salvage")return Fh(e,t.slice(1),console.log);if(t[0]==="cli-logi\
-    n")return Wo(async()=>th(e,t.slice(1)));if(t[0]==="test-password")return Wo(()=>dh(e,(0,iy.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Wo(()=>hh(e,Number(
-    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${CA}, got '${t.join(" ")}'`);t[0]==="promot\
-    e"?pe(await Dh(e,t[1])):process.stdout.write(await lt(e))}async function Wo(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
-    exitCode=1}}async function DA(t){Lp(t,pe);let e=new Co,n=new kr(()=>e.realNow()),r=new $o,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new go(t.dataDir):void 0,
-    a=Jh(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>An);await ty({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new jo(
-    ()=>oy(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>ec({settings:t,waiting:Re=>n.set("agent",Re)}),l=t.tls&&await c();l&&rc(t,l),s.hasNames=
-    !0;let u=await Jo(t,t.passwordFile,"passwords",n),p=await Ud(t,u,n),f=await Hd(t,n),m=l??await c();await Or(()=>vd(t.dataDir),{delayMs:1e3,onError:({message:Re})=>n.
-    set("agent",Re,"error")}),n.clear("agent");let v=Lr(t,m),S=ny(t,v),E=cc(t,m,v,Vr(t.runDir)),w=Pn(t,f,m),{usersDir:P,passwordsDir:q}=t,j=P===void 0?void 0:new Yt(
-    q,P,$e(t)),R=new Qr(t,u,j);await Ru(t.dataDir,pe),An=new Oo({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
-    userPasswords:j,clock:e,log:pe,changed:()=>An?.changed()},n,()=>{r.recheck(),d.update()}),pe(g("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
-    "server":""}${t.hasSentinel?" sentinel":""}`})),await An.start(),o.push(...FA(t,An));for(let Re of o)Re.start();let ge=await ac({settings:t},m);pe(g("addresses-\
-    changed",{names:Object.keys(ge).join(","),to:Object.values(ge).join(",")})),process.exit(0)}function FA(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
-    downAfter:a}=t,d={bind:n,staleMs:a,log:pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=$r(t,l);return p?[new Bo({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
-    l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function ay(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return jo(()=>Nh(e,t.slice(1)));if(t[0]==="salvage")return Ph(e,t.slice(1),console.log);if(t[0]==="cli-logi\
+    n")return jo(async()=>Km(e,t.slice(1)));if(t[0]==="test-password")return jo(()=>th(e,(0,Xh.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return jo(()=>dh(e,Number(
+    t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${WA}, got '${t.join(" ")}'`);t[0]==="promot\
+    e"?pe(await Oh(e,t[1])):process.stdout.write(await dt(e))}async function jo(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
+    exitCode=1}}async function HA(t){Xc(t,pe);let e=new _o,n=new kr(()=>e.realNow()),r=new Do,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new ho(t.dataDir):void 0,
+    a=Fh(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>Rn);await Gh({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Fo(
+    ()=>zh(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>pc({settings:t,waiting:Re=>n.set("agent",Re)}),l=t.tls&&await c();l&&hc(t,l),s.hasNames=
+    !0;let u=await Xo(t,t.passwordFile,"passwords",n),p=await $d(t,u,n),f=await jd(t,n),m=l??await c();await Or(()=>hd(t.dataDir),{delayMs:1e3,onError:({message:Re})=>n.
+    set("agent",Re,"error")}),n.clear("agent");let v=Lr(t,m),S=qh(t,v),E=bc(t,m,v,Gr(t.runDir)),w=On(t,f,m),{usersDir:P,passwordsDir:G}=t,$=P===void 0?void 0:new Yt(
+    G,P,je(t)),R=new ts(t,u,$);await Xu(t.dataDir,pe),Rn=new Mo({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
+    userPasswords:$,clock:e,log:pe,changed:()=>Rn?.changed()},n,()=>{r.recheck(),d.update()}),pe(g("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
+    "server":""}${t.hasSentinel?" sentinel":""}`})),await Rn.start(),o.push(...VA(t,Rn));for(let Re of o)Re.start();let ge=await vc({settings:t},m);pe(g("addresses-\
+    changed",{names:Object.keys(ge).join(","),to:Object.values(ge).join(",")})),process.exit(0)}function VA(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
+    downAfter:a}=t,d={bind:n,staleMs:a,log:pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=$r(t,l);return p?[new $o({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
+    l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Qh(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
     `
-    `);pe(B(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await An?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",ay);process.on("unhandledRejection",ay);LA(process.argv.slice(2)).catch(t=>{pe(B(t.message)),process.exit(1)});
+    `);pe(B(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Rn?.stop(),process.exit(0)});process.on("uncaughtExce\
+    ption",Qh);process.on("unhandledRejection",Qh);UA(process.argv.slice(2)).catch(t=>{pe(B(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1
@@ -1935,10 +1941,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-19f769a0
+  name: development-verify-882c446b
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 0e2de55b, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program a6c73f34, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1946,7 +1952,7 @@ data:
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
     "use strict";var Rl=Object.create;var cs=Object.defineProperty;var vl=Object.getOwnPropertyDescriptor;var Pl=Object.getOwnPropertyNames;var Tl=Object.getPrototypeOf,Al=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var Cl=(r,e,t,n)=>{if(e&&typeof e=="object"||typeof e=="function")for(let s of Pl(e))!Al.call(r,s)&&s!==t&&cs(r,s,{get:()=>e[s],enumerable:!(n=vl(e,s))||n.enumerable});
-    return r};var Ol=(r,e,t)=>(t=r!=null?Rl(Tl(r)):{},Cl(e||!r||!r.__esModule?cs(t,"default",{value:r,enumerable:!0}):t,r));var Cs=g((op,jl)=>{jl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    return r};var Ol=(r,e,t)=>(t=r!=null?Rl(Tl(r)):{},Cl(e||!r||!r.__esModule?cs(t,"default",{value:r,enumerable:!0}):t,r));var Ls=g((op,Gl)=>{Gl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2175,27 +2181,27 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var Oe=g(U=>{"use strict";var Fl=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
-    U.hasFlag=U.exists=U.list=void 0;var Hl=Fl(Cs()),mt=Hl.default;U.list=Object.keys(mt);var lr={};U.list.forEach(r=>{lr[r]=mt[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function Wl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!mt[r]}U.exists=Wl;function Vl(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!lr[r])throw new Error("Unknown command "+r);return!!lr[r][e]}U.hasFlag=Vl;function Gl(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
-    let n=mt[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let u=0;u<e.length&&s.subcommands;u++){
+    keyStop:1,step:1}}});var Oe=g(U=>{"use strict";var Yl=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
+    U.hasFlag=U.exists=U.list=void 0;var zl=Yl(Ls()),gt=zl.default;U.list=Object.keys(gt);var ar={};U.list.forEach(r=>{ar[r]=gt[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function Kl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!gt[r]}U.exists=Kl;function Ql(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!ar[r])throw new Error("Unknown command "+r);return!!ar[r][e]}U.hasFlag=Ql;function Xl(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    let n=gt[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let u=0;u<e.length&&s.subcommands;u++){
     let f=s.subcommands[String(e[u]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let y=[],h=Number(u[f]);for(let S=0;S<h;S++)y.push(
     S+f+1);return y},l=(u,f,y)=>{for(let h=f;h<u.length-1;h+=1)if(String(u[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
     zinterstore":case"zdiffstore":i.push(0,...a(e,1));break;case"eval":case"evalsha":case"eval_ro":case"evalsha_ro":case"fcall":case"fcall_ro":case"blmpop":case"bzm\
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
     push(...a(e,0));break}case"msetex":{let u=Number(e[0]);for(let f=0;f<u;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let u=l(e,5,"STORE");u&&i.push(u);let f=l(
     e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let u=l(e,4,"STORE");u&&i.push(u);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,Os(
-    f)]):i.push(u))):y==="BY"?(u+=1,o?i.push([u,Os(e[u])]):i.push(u)):y==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
+    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,Bs(
+    f)]):i.push(u))):y==="BY"?(u+=1,o?i.push([u,Bs(e[u])]):i.push(u)):y==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
     if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=u+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let u=r==="\
     xread"?0:3;u<e.length-1;u++)if(String(e[u]).toUpperCase()==="STREAMS"){for(let f=u+1;f<=u+(e.length-1-u)/2;f++)i.push(f);break}break;default:if(s.step>0){let u=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=u;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=Gl;function Os(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ms=g(se=>{"use strict";Object.defineProperty(se,"__esModule",{value:!0});se.tryCatch=se.errorObj=void 0;se.errorObj={e:{}};var cr;function Yl(r,e){try{let t=cr;
-    return cr=null,t.apply(this,arguments)}catch(t){return se.errorObj.e=t,se.errorObj}}function zl(r){return cr=r,Yl}se.tryCatch=zl});var _e=g(dr=>{"use strict";Object.defineProperty(dr,"__esModule",{value:!0});var Me=Ms();function Is(r){setTimeout(function(){throw r},0)}function Kl(r,e,t){return typeof e==
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=u;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=Xl;function Bs(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var $s=g(se=>{"use strict";Object.defineProperty(se,"__esModule",{value:!0});se.tryCatch=se.errorObj=void 0;se.errorObj={e:{}};var lr;function Jl(r,e){try{let t=lr;
+    return lr=null,t.apply(this,arguments)}catch(t){return se.errorObj.e=t,se.errorObj}}function Zl(r){return lr=r,Jl}se.tryCatch=Zl});var _e=g(cr=>{"use strict";Object.defineProperty(cr,"__esModule",{value:!0});var Me=$s();function qs(r){setTimeout(function(){throw r},0)}function ec(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Me.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Me.tryCatch(e)(null):Me.
-    tryCatch(e)(null,n),s===Me.errorObj&&Is(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Me.tryCatch(e)(n);s===Me.errorObj&&Is(s.e)}),
-    r}dr.default=Kl});var ur=g(Ds=>{Ds.default=class{}});var gt=g((fp,fr)=>{var Ns=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    tryCatch(e)(null,n),s===Me.errorObj&&qs(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Me.tryCatch(e)(n);s===Me.errorObj&&qs(s.e)}),
+    r}cr.default=ec});var dr=g(Us=>{Us.default=class{}});var St=g((fp,ur)=>{var js=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -2204,74 +2210,74 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],Ql=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],tc=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
-    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Ls=fr.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?Ql(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Ns[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=Ns[(t^i>>8)&255]^i<<8}return i&16383};fr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Ls(e[0]);t<n;)if(Ls(e[t++])!==s)return-1;return s}});var $s=g(St=>{"use strict";Object.defineProperty(St,"__esModule",{value:!0});St.defaults=void 0;var Xl=/^(?:0|[1-9]\d*)$/;function Jl(r){return r==null}function Bs(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Zl(r){return Number.isSafeInteger(r)&&r>=0}function ec(r){return r!=null&&typeof r!="function"&&Zl(r.length)}
-    function tc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function rc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Xl.test(r)}}function nc(r,e,t){return tc(t)&&(typeof e=="number"&&ec(t)&&rc(e)&&e<t.length||typeof e==
-    "string"&&e in t)?Bs(t[e],r):!1}function sc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&nc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(Jl(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Bs(l,t[a]))&&(r[a]=o[a])}}return r}St.defaults=sc});var qs=g(bt=>{"use strict";Object.defineProperty(bt,"__esModule",{value:!0});bt.isArguments=void 0;function ic(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function oc(r){return r!==null&&typeof r=="object"&&ic(r)==="[object Arguments]"}bt.isArguments=oc});var kt=g(G=>{"use strict";var ac=G&&G.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Fs=ur.exports=function(e){for(var t,
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?tc(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=js[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=js[(t^i>>8)&255]^i<<8}return i&16383};ur.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Fs(e[0]);t<n;)if(Fs(e[t++])!==s)return-1;return s}});var Ws=g(bt=>{"use strict";Object.defineProperty(bt,"__esModule",{value:!0});bt.defaults=void 0;var rc=/^(?:0|[1-9]\d*)$/;function nc(r){return r==null}function Hs(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function sc(r){return Number.isSafeInteger(r)&&r>=0}function ic(r){return r!=null&&typeof r!="function"&&sc(r.length)}
+    function oc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function ac(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return rc.test(r)}}function lc(r,e,t){return oc(t)&&(typeof e=="number"&&ic(t)&&ac(e)&&e<t.length||typeof e==
+    "string"&&e in t)?Hs(t[e],r):!1}function cc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&lc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(nc(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Hs(l,t[a]))&&(r[a]=o[a])}}return r}bt.defaults=cc});var Vs=g(kt=>{"use strict";Object.defineProperty(kt,"__esModule",{value:!0});kt.isArguments=void 0;function dc(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function uc(r){return r!==null&&typeof r=="object"&&dc(r)==="[object Arguments]"}kt.isArguments=uc});var _t=g(G=>{"use strict";var fc=G&&G.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),Us=G&&G.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&ac(e,r,t)};Object.defineProperty(G,"_\
-    _esModule",{value:!0});G.noop=void 0;function lc(){}G.noop=lc;Us($s(),G);Us(qs(),G)});var Fs=g(js=>{js.default=()=>()=>{}});var Vs=g(J=>{"use strict";Object.defineProperty(J,"__esModule",{value:!0});J.genRedactedString=J.getStringValue=J.MAX_ARGUMENT_LENGTH=void 0;var cc=Fs(),pr=200;
-    J.MAX_ARGUMENT_LENGTH=pr;var dc="ioredis";function Hs(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(r))
-    return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}J.getStringValue=Hs;function Ws(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}J.genRedactedString=Ws;function uc(r){let e=(0,cc.default)(`${dc}:${r}`);function t(...n){
-    if(e.enabled){for(let s=1;s<n.length;s++){let i=Hs(n[s]);typeof i=="string"&&i.length>pr&&(n[s]=Ws(i,pr))}return e.apply(null,n)}}return Object.defineProperties(
+    r[n]=e[t]})),Gs=G&&G.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&fc(e,r,t)};Object.defineProperty(G,"_\
+    _esModule",{value:!0});G.noop=void 0;function pc(){}G.noop=pc;Gs(Ws(),G);Gs(Vs(),G)});var zs=g(Ys=>{Ys.default=()=>()=>{}});var Xs=g(J=>{"use strict";Object.defineProperty(J,"__esModule",{value:!0});J.genRedactedString=J.getStringValue=J.MAX_ARGUMENT_LENGTH=void 0;var yc=zs(),fr=200;
+    J.MAX_ARGUMENT_LENGTH=fr;var hc="ioredis";function Ks(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(r))
+    return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}J.getStringValue=Ks;function Qs(r,e){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}J.genRedactedString=Qs;function mc(r){let e=(0,yc.default)(`${hc}:${r}`);function t(...n){
+    if(e.enabled){for(let s=1;s<n.length;s++){let i=Ks(n[s]);typeof i=="string"&&i.length>fr&&(n[s]=Qs(i,fr))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}J.default=
-    uc});var Ys=g(Gs=>{Gs.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
+    mc});var Zs=g(Js=>{Js.default={}});var j=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
     k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
-    k.convertBufferToString=void 0;var Ge=kt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Ge.defaults}});Object.defineProperty(k,"isArg\
-    uments",{enumerable:!0,get:function(){return Ge.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Ge.noop}});var fc=Vs();k.Debug=
-    fc.default;var pc=Ys();function yr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():yr(r[s],e);return n}if(yc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
-    yr(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
-    yr;function yc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function hc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=hc;function Ks(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}k.isInt=Ks;function mc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=mc;function gc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=gc;function Sc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Sc;function bc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}k.convertMapToArray=bc;function kc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}k.toArg=kc;function _c(r,e,t){let n=e.split(`
+    k.convertBufferToString=void 0;var Ge=_t();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Ge.defaults}});Object.defineProperty(k,"isArg\
+    uments",{enumerable:!0,get:function(){return Ge.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Ge.noop}});var gc=Xs();k.Debug=
+    gc.default;var Sc=Zs();function pr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():pr(r[s],e);return n}if(bc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    pr(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
+    pr;function bc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function kc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=kc;function ti(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}k.isInt=ti;function _c(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=_c;function wc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=wc;function Ec(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Ec;function xc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}k.convertMapToArray=xc;function Rc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}k.toArg=Rc;function vc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=_c;function wc(r){if(Ks(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=zs(h,y)}),(0,Ge.
-    defaults)(l,u)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=zs(l,a)});let o={};return(s.
+    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=vc;function Pc(r){if(ti(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=ei(h,y)}),(0,Ge.
+    defaults)(l,u)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=ei(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
     1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Ge.defaults)(o,i),o}k.parseURL=
-    wc;function zs(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Ec(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=pc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Ec;function xc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=xc;function Rc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}k.shuffle=Rc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function vc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
-    vc;function Pc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Pc});var Qs=g(Ie=>{"use strict";Object.defineProperty(Ie,"__esModule",{value:!0});Ie.parseBlockOption=Ie.parseSecondsArgument=void 0;var hr=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return hr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Tc=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},Ac=r=>{let e=hr(r);if(e!==void 0)return e<=0?0:e*1e3};Ie.parseSecondsArgument=Ac;var Cc=r=>{for(let e=0;e<r.
-    length;e++){let t=Tc(r[e]);if(t&&t.toLowerCase()==="block"){let n=hr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ie.parseBlockOption=Cc});var Xs=g(E=>{"use strict";Object.defineProperty(E,"__esModule",{value:!0});E.sortedSetWithScorePairCommands=E.transformStreamReadReply=E.transformPairReply=E.transformVsimReply=
-    E.wrapStreamMapPairs=E.flattenNestedArrayItems=E.passthroughReplyTransformer=void 0;var Oc=function(r){return r};E.passthroughReplyTransformer=Oc;var Mc=function(r){
+    Pc;function ei(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Tc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=Sc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Tc;function Ac(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Ac;function Cc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}k.shuffle=Cc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Oc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
+    Oc;function Mc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Mc});var ri=g(Ie=>{"use strict";Object.defineProperty(Ie,"__esModule",{value:!0});Ie.parseBlockOption=Ie.parseSecondsArgument=void 0;var yr=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return yr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Ic=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},Dc=r=>{let e=yr(r);if(e!==void 0)return e<=0?0:e*1e3};Ie.parseSecondsArgument=Dc;var Nc=r=>{for(let e=0;e<r.
+    length;e++){let t=Ic(r[e]);if(t&&t.toLowerCase()==="block"){let n=yr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ie.parseBlockOption=Nc});var ni=g(E=>{"use strict";Object.defineProperty(E,"__esModule",{value:!0});E.sortedSetWithScorePairCommands=E.transformStreamReadReply=E.transformPairReply=E.transformVsimReply=
+    E.wrapStreamMapPairs=E.flattenNestedArrayItems=E.passthroughReplyTransformer=void 0;var Lc=function(r){return r};E.passthroughReplyTransformer=Lc;var Bc=function(r){
     if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};E.
-    flattenNestedArrayItems=Mc;var Ic={2:{legacy:E.passthroughReplyTransformer,resp3:E.passthroughReplyTransformer},3:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer}},
-    Dc={2:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer},3:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer}},Nc=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};E.wrapStreamMapPairs=Nc;var Lc={2:{legacy:E.passthroughReplyTransformer,
-    resp3:E.passthroughReplyTransformer},3:{legacy:E.wrapStreamMapPairs,resp3:E.passthroughReplyTransformer}},Bc=function(r,e){return Dc[e.protocol][e.replyMapping](
-    r,e)};E.transformVsimReply=Bc;var $c=function(r,e){return Ic[e.protocol][e.replyMapping](r,e)};E.transformPairReply=$c;var qc=function(r,e){return Lc[e.protocol][e.
-    replyMapping](r,e)};E.transformStreamReadReply=qc;E.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var Z=g(gr=>{"use strict";Object.defineProperty(gr,"__esModule",{value:!0});var Js=Oe(),Uc=gt(),jc=_e(),we=F(),_t=Qs(),De=Xs(),B=class r{static checkFlag(e,t){return t=
+    flattenNestedArrayItems=Bc;var $c={2:{legacy:E.passthroughReplyTransformer,resp3:E.passthroughReplyTransformer},3:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer}},
+    qc={2:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer},3:{legacy:E.flattenNestedArrayItems,resp3:E.passthroughReplyTransformer}},Uc=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};E.wrapStreamMapPairs=Uc;var jc={2:{legacy:E.passthroughReplyTransformer,
+    resp3:E.passthroughReplyTransformer},3:{legacy:E.wrapStreamMapPairs,resp3:E.passthroughReplyTransformer}},Fc=function(r,e){return qc[e.protocol][e.replyMapping](
+    r,e)};E.transformVsimReply=Fc;var Hc=function(r,e){return $c[e.protocol][e.replyMapping](r,e)};E.transformPairReply=Hc;var Wc=function(r,e){return jc[e.protocol][e.
+    replyMapping](r,e)};E.transformStreamReadReply=Wc;E.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var Z=g(mr=>{"use strict";Object.defineProperty(mr,"__esModule",{value:!0});var si=Oe(),Vc=St(),Gc=_e(),we=j(),wt=ri(),De=ni(),B=class r{static checkFlag(e,t){return t=
     t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.reply[e]=
     t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:Uc(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:Vc(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
     `+this.name+`\r
-    `;if(this.bufferMode){let s=new mr;s.push(n);for(let i=0;i<this.args.length;++i){let o=this.args[i];o instanceof Buffer?o.length===0?s.push(`$0\r
+    `;if(this.bufferMode){let s=new hr;s.push(n);for(let i=0;i<this.args.length;++i){let o=this.args[i];o instanceof Buffer?o.length===0?s.push(`$0\r
     \r
     `):(s.push("$"+o.length+`\r
     `),s.push(o),s.push(`\r
@@ -2285,47 +2291,47 @@ data:
     ()=>{this.isSettled||this.reject(new Error("Command timed out"))},e))}setBlockingTimeout(e){if(e<=0)return;this._blockingTimeoutTimer&&(clearTimeout(this._blockingTimeoutTimer),
     this._blockingTimeoutTimer=void 0);let t=Date.now();this._blockingDeadline===void 0&&(this._blockingDeadline=t+e);let n=this._blockingDeadline-t;if(n<=0){this.resolve(
     null);return}this._blockingTimeoutTimer=setTimeout(()=>{if(this.isSettled){this._blockingTimeoutTimer=void 0;return}this._blockingTimeoutTimer=void 0,this.resolve(
-    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,_t.parseSecondsArgument)(e[4]);
-    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,_t.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,_t.parseSecondsArgument)(
-    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,_t.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
+    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,wt.parseSecondsArgument)(e[4]);
+    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,wt.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,wt.parseSecondsArgument)(
+    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,wt.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
     this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,we.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,jc.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,Js.exists)(this.name,{caseInsensitive:!0}))){
-    let t=(0,Js.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
+    n(s)}});this.promise=(0,Gc.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,si.exists)(this.name,{caseInsensitive:!0}))){
+    let t=(0,si.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
     return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};B.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","ssubscribe"],EXIT_SUBSCRIBER_MODE:["unsubscribe","punsubscribe","sunsubscribe"],WILL_DISCONNECT:["quit"],HANDSHAKE_COMMANDS:["auth","h\
     ello","select","client","readonly","info"],IGNORE_RECONNECT_ON_ERROR:["client"],BLOCKING_COMMANDS:["blpop","brpop","brpoplpush","blmove","blmovem","bzpopmin","b\
     zpopmax","bzmpop","blmpop","xread","xreadgroup"],LAST_ARG_TIMEOUT_COMMANDS:["blpop","brpop","brpoplpush","blmove","bzpopmin","bzpopmax"],FIRST_ARG_TIMEOUT_COMMANDS:[
-    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};B._transformer={argument:{},reply:{}};gr.default=B;var Zs=function(r){if(r.length===1){if(r[0]instanceof
-    Map)return(0,we.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,we.convertObjectToArray)(r[0])}return r},ei=function(r){if(r.length===2){
+    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};B._transformer={argument:{},reply:{}};mr.default=B;var ii=function(r){if(r.length===1){if(r[0]instanceof
+    Map)return(0,we.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,we.convertObjectToArray)(r[0])}return r},oi=function(r){if(r.length===2){
     if(r[1]instanceof Map)return[r[0]].concat((0,we.convertMapToArray)(r[1]));if(typeof r[1]=="object"&&r[1]!==null)return[r[0]].concat((0,we.convertObjectToArray)(
-    r[1]))}return r};B.setArgumentTransformer("mset",Zs);B.setArgumentTransformer("msetnx",Zs);B.setArgumentTransformer("hset",ei);B.setArgumentTransformer("hmset",
-    ei);B.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
+    r[1]))}return r};B.setArgumentTransformer("mset",ii);B.setArgumentTransformer("msetnx",ii);B.setArgumentTransformer("hset",oi);B.setArgumentTransformer("hmset",
+    oi);B.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
     {value:s,configurable:!0,enumerable:!0,writable:!0}):e[n]=s}return e}return r});B.setReplyTransformer("vsim",De.transformVsimReply);B.setReplyTransformer("hrand\
     field",De.transformPairReply);B.setReplyTransformer("xread",De.transformStreamReadReply);B.setReplyTransformer("xreadgroup",De.transformStreamReadReply);for(let r of De.
-    sortedSetWithScorePairCommands)B.setReplyTransformer(r,De.transformPairReply);var mr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
+    sortedSetWithScorePairCommands)B.setReplyTransformer(r,De.transformPairReply);var hr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var wt=g(br=>{"use strict";Object.defineProperty(br,"__esModule",{value:!0});var Fc=F(),Hc=(0,Fc.Debug)("AbstractConnector"),Sr=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{Hc("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};br.default=Sr});var ti=g(_r=>{"use strict";Object.defineProperty(_r,"__esModule",{value:!0});var Wc=require("net"),Vc=require("tls"),Gc=F(),Yc=wt(),kr=class extends Yc.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var Et=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Yc=j(),zc=(0,Yc.Debug)("AbstractConnector"),gr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{zc("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};Sr.default=gr});var ai=g(kr=>{"use strict";Object.defineProperty(kr,"__esModule",{value:!0});var Kc=require("net"),Qc=require("tls"),Xc=j(),Jc=Et(),br=class extends Jc.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(Gc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Vc.connect)(n):this.stream=(0,Wc.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};_r.default=kr});var ri=g(Er=>{"use strict";Object.defineProperty(Er,"__esModule",{value:!0});function zc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
-    (e.port||26379)}var wr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
+    process.nextTick(()=>{if(!this.connecting){i(new Error(Xc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Qc.connect)(n):this.stream=(0,Kc.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};kr.default=br});var li=g(wr=>{"use strict";Object.defineProperty(wr,"__esModule",{value:!0});function Zc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    (e.port||26379)}var _r=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
-    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(zc(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};Er.default=wr});var si=g(Et=>{"use strict";Object.defineProperty(Et,"__esModule",{value:!0});Et.FailoverDetector=void 0;var Kc=F(),xr=(0,Kc.Debug)("FailoverDetector"),ni="+swit\
-    ch-master",Rr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
-    disconnect()}async subscribe(){xr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(ni).catch(s=>{xr("Failed to subscr\
+    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(Zc(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
+     @${this.cursor}`}};wr.default=_r});var di=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.FailoverDetector=void 0;var ed=j(),Er=(0,ed.Debug)("FailoverDetector"),ci="+swit\
+    ch-master",xr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
+    disconnect()}async subscribe(){Er("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(ci).catch(s=>{Er("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
-    s===ni&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,xr("Failover detected, disconnecting"),this.connector.disconnect()}};Et.FailoverDetector=
-    Rr});var xt=g(ze=>{"use strict";Object.defineProperty(ze,"__esModule",{value:!0});ze.SentinelIterator=void 0;var Qc=require("net"),Ye=F(),Xc=require("tls"),ii=ri();ze.
-    SentinelIterator=ii.default;var Jc=wt(),Zc=Ke(),ed=si(),Ne=(0,Ye.Debug)("SentinelConnector"),vr=class extends Jc.default{constructor(e){if(super(e.disconnectTimeout),
+    s===ci&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Er("Failover detected, disconnecting"),this.connector.disconnect()}};xt.FailoverDetector=
+    xr});var Rt=g(ze=>{"use strict";Object.defineProperty(ze,"__esModule",{value:!0});ze.SentinelIterator=void 0;var td=require("net"),Ye=j(),rd=require("tls"),ui=li();ze.
+    SentinelIterator=ui.default;var nd=Et(),sd=Ke(),id=di(),Ne=(0,Ye.Debug)("SentinelConnector"),Rr=class extends nd.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
-    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new ii.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
+    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new ui.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
     e.role;return t||(Ne("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,n=async()=>{
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
@@ -2333,198 +2339,198 @@ data:
     er ${l}ms.`;t&&(u+=` Last error: ${t.message}`),Ne(u);let f=new Error(u);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Ye.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return Ne("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,Xc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,Qc.createConnection)(i),this.stream.once("\
+    this.stream=(0,rd.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,td.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
     se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Ne(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
     if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(Ye.packObject).forEach(n=>{if((n.flags?n.
-    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(oi(n));this.sentinelIterator.add(i)&&Ne("adding sentinel %s:%s",i.
+    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(fi(n));this.sentinelIterator.add(i)&&Ne("adding sentinel %s:%s",i.
     host,i.port)}}),Ne("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(Ye.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(td(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Zc.
+    sentinelNatResolve(od(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new sd.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",rd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",ad);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new ed.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};ze.default=vr;function td(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new id.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};ze.default=Rr;function od(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ye.sample)(r)),oi(t)}function oi(r){return{host:r.ip,port:Number(r.port)}}function rd(){}});var ai=g(Le=>{"use strict";Object.defineProperty(Le,"__esModule",{value:!0});Le.SentinelConnector=Le.StandaloneConnector=void 0;var nd=ti();Le.StandaloneConnector=
-    nd.default;var sd=xt();Le.SentinelConnector=sd.default});var di=g((Ap,ci)=>{"use strict";var li=require("assert"),Qe=require("util");function Be(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ye.sample)(r)),fi(t)}function fi(r){return{host:r.ip,port:Number(r.port)}}function ad(){}});var pi=g(Le=>{"use strict";Object.defineProperty(Le,"__esModule",{value:!0});Le.SentinelConnector=Le.StandaloneConnector=void 0;var ld=ai();Le.StandaloneConnector=
+    ld.default;var cd=Rt();Le.SentinelConnector=cd.default});var mi=g((Ap,hi)=>{"use strict";var yi=require("assert"),Qe=require("util");function Be(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}Qe.inherits(Be,Error);Object.defineProperty(Be.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
-    function Pr(r,e,t){li(e),li.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
-    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Qe.inherits(Pr,Be);Object.defineProperty(
-    Pr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function Tr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
-    let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}Qe.inherits(Tr,Be);Object.defineProperty(
-    Tr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Rt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
-    Error.captureStackTrace(this,this.constructor)}Qe.inherits(Rt,Be);Object.defineProperty(Rt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Ar(r){
-    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Qe.inherits(Ar,Rt);Object.defineProperty(
-    Ar.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});ci.exports={RedisError:Be,ParserError:Pr,ReplyError:Tr,AbortError:Rt,InterruptError:Ar}});var pi=g((Cp,fi)=>{"use strict";var ui=require("assert"),$e=class extends Error{get name(){return this.constructor.name}},Cr=class extends $e{constructor(e,t,n){
-    ui(t),ui.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
-    return this.constructor.name}},Or=class extends $e{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
-    return this.constructor.name}},vt=class extends $e{get name(){return this.constructor.name}},Mr=class extends vt{get name(){return this.constructor.name}};fi.exports=
-    {RedisError:$e,ParserError:Cr,ReplyError:Or,AbortError:vt,InterruptError:Mr}});var Xe=g((Op,yi)=>{"use strict";var id=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?di():pi();yi.exports=id});var hi=g(Dr=>{"use strict";Object.defineProperty(Dr,"__esModule",{value:!0});var od=Xe(),Ir=class extends od.AbortError{constructor(e){let t=`Reached the max re\
+    function vr(r,e,t){yi(e),yi.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
+    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Qe.inherits(vr,Be);Object.defineProperty(
+    vr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function Pr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
+    let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}Qe.inherits(Pr,Be);Object.defineProperty(
+    Pr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function vt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    Error.captureStackTrace(this,this.constructor)}Qe.inherits(vt,Be);Object.defineProperty(vt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Tr(r){
+    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Qe.inherits(Tr,vt);Object.defineProperty(
+    Tr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});hi.exports={RedisError:Be,ParserError:vr,ReplyError:Pr,AbortError:vt,InterruptError:Tr}});var bi=g((Cp,Si)=>{"use strict";var gi=require("assert"),$e=class extends Error{get name(){return this.constructor.name}},Ar=class extends $e{constructor(e,t,n){
+    gi(t),gi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
+    return this.constructor.name}},Cr=class extends $e{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
+    return this.constructor.name}},Pt=class extends $e{get name(){return this.constructor.name}},Or=class extends Pt{get name(){return this.constructor.name}};Si.exports=
+    {RedisError:$e,ParserError:Ar,ReplyError:Cr,AbortError:Pt,InterruptError:Or}});var Xe=g((Op,ki)=>{"use strict";var dd=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?mi():bi();ki.exports=dd});var _i=g(Ir=>{"use strict";Object.defineProperty(Ir,"__esModule",{value:!0});var ud=Xe(),Mr=class extends ud.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};Dr.default=Ir});var mi=g(Pt=>{"use strict";Object.defineProperty(Pt,"__esModule",{value:!0});Pt.MaxRetriesPerRequestError=void 0;var ad=hi();Pt.MaxRetriesPerRequestError=ad.default});var gi=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.PACKAGE_VERSION=void 0;Tt.PACKAGE_VERSION="6.0.0"});var Si=g(Br=>{"use strict";Object.defineProperty(Br,"__esModule",{value:!0});var Lr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
-    this.set[Nr(e)][t]=!0}del(e,t){delete this.set[Nr(e)][t]}channels(e){return Object.keys(this.set[Nr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
-    this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Br.default=Lr;function Nr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
-    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var bi=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.VerbatimString=void 0;var $r=class extends String{constructor(e,t){super(t),this.
-    format=e}};At.VerbatimString=$r});var _i=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.BlobError=qe.SimpleError=void 0;var ki=Xe(),qr=class extends ki.ReplyError{get name(){
-    return"ReplyError"}};qe.SimpleError=qr;var Ur=class extends ki.ReplyError{get name(){return"ReplyError"}};qe.BlobError=Ur});var Hi=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
+    return this.constructor.name}};Ir.default=Mr});var wi=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.MaxRetriesPerRequestError=void 0;var fd=_i();Tt.MaxRetriesPerRequestError=fd.default});var Ei=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.PACKAGE_VERSION=void 0;At.PACKAGE_VERSION="6.0.0"});var xi=g(Lr=>{"use strict";Object.defineProperty(Lr,"__esModule",{value:!0});var Nr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    this.set[Dr(e)][t]=!0}del(e,t){delete this.set[Dr(e)][t]}channels(e){return Object.keys(this.set[Dr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
+    this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Lr.default=Nr;function Dr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
+    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var Ri=g(Ct=>{"use strict";Object.defineProperty(Ct,"__esModule",{value:!0});Ct.VerbatimString=void 0;var Br=class extends String{constructor(e,t){super(t),this.
+    format=e}};Ct.VerbatimString=Br});var Pi=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.BlobError=qe.SimpleError=void 0;var vi=Xe(),$r=class extends vi.ReplyError{get name(){
+    return"ReplyError"}};qe.SimpleError=$r;var qr=class extends vi.ReplyError{get name(){return"ReplyError"}};qe.BlobError=qr});var Ki=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,Je,p,ee,$t,Fi,fn,$,wi,jr,Fr,Hr,Wr,Ct,ie,Vr,Gr,Ot,Yr,
-    zr,Kr,Mt,Ei,pn,Qr,Ze,Ue,Xr,oe,xi,et,Ri,Jr,vi,ae,Zr,Pi,Ti,Ai,en,Ci,Oi,tn,Mi,rn,Ii,V,It,Dt,nn,Di,tt,Ni,sn,Li,on,an,Bi,ln,$i,cn,Nt,dn,un,qi,rt,Lt,Ui,nt;Object.defineProperty(
-    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var ji=bi(),Bt=_i();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,Je,p,ee,qt,zi,un,$,Ti,Ur,jr,Fr,Hr,Ot,ie,Wr,Vr,Mt,Gr,
+    Yr,zr,It,Ai,fn,Kr,Ze,Ue,Qr,oe,Ci,et,Oi,Xr,Mi,ae,Jr,Ii,Di,Ni,Zr,Li,Bi,en,$i,tn,qi,V,Dt,Nt,rn,Ui,tt,ji,nn,Fi,sn,on,Hi,an,Wi,ln,Lt,cn,dn,Vi,rt,Bt,Gi,nt;Object.defineProperty(
+    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Yi=Ri(),$t=Pi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var w={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
-    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var qt=class{constructor(e){d.add(this),p.set(this,0),ee.set(this,void 0),$t.set(
-    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,$t,{...e.getTypeMapping(),
+    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Ut=class{constructor(e){d.add(this),p.set(this,0),ee.set(this,void 0),qt.set(
+    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,qt,{...e.getTypeMapping(),
     ...m.PUSH_TYPE_MAPPING},"f")}reset(){b(this,p,0,"f"),b(this,ee,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){b(this,p,c(this,p,"f")-e.length,"f");return}
     if(c(this,ee,"f")&&(c(this,ee,"f").call(this,e)||c(this,p,"f")>=e.length)){b(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(b(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){b(this,ee,c(this,d,"m",Fi).bind(this,n),"f");break}if(c(this,d,"m",fn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=qt;Je=qt,p=new WeakMap,ee=new WeakMap,$t=new WeakMap,d=new WeakSet,Fi=function(e,t){return b(this,ee,void 0,"f"),
-    c(this,d,"m",fn).call(this,e,t)},fn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,d,"m",jr).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
-    return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",Fr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
-    d,"m",$).call(this,this.onReply,c(this,d,"m",Hr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",$).call(
-    this,this.onReply,c(this,d,"m",Vr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,d,"m",$).call(this,this.onReply,
-    c(this,d,"m",zr).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",$).call(this,this.onReply,c(this,d,
+    c(this,p,"f"),++t),"f")===e.length){b(this,ee,c(this,d,"m",zi).bind(this,n),"f");break}if(c(this,d,"m",un).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Ut;Je=Ut,p=new WeakMap,ee=new WeakMap,qt=new WeakMap,d=new WeakSet,zi=function(e,t){return b(this,ee,void 0,"f"),
+    c(this,d,"m",un).call(this,e,t)},un=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,d,"m",Ur).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
+    return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",jr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
+    d,"m",$).call(this,this.onReply,c(this,d,"m",Fr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",$).call(
+    this,this.onReply,c(this,d,"m",Wr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,d,"m",$).call(this,this.onReply,
+    c(this,d,"m",Yr).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",$).call(this,this.onReply,c(this,d,
     "m",oe).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",
-    et).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",Zr).
+    et).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",Jr).
     call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",$).call(this,this.onErrorReply,c(this,d,"m",
-    tn).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",$).call(this,this.onErrorReply,c(this,d,"m",rn).call(this,t));case m.RESP_TYPES.ARRAY:return c(
-    this,d,"m",$).call(this,this.onReply,c(this,d,"m",Dt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,d,"m",$).call(this,this.onReply,c(
-    this,d,"m",sn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",ln).call(this,this.getTypeMapping(),
-    t));case m.RESP_TYPES.PUSH:return c(this,d,"m",$).call(this,this.onPush,c(this,d,"m",Dt).call(this,c(this,$t,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},$=function(e,t){return typeof t=="function"?(b(this,ee,c(this,d,"m",wi).bind(this,e,t),"f"),!0):(e(t),!1)},wi=function(e,t,n){
-    return b(this,ee,void 0,"f"),c(this,d,"m",$).call(this,e,t(n))},jr=function(){return b(this,p,c(this,p,"f")+2,"f"),null},Fr=function(e,t){let n=t[c(this,p,"f")]===
-    w.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Hr=function(e,t){if(e===String)return c(this,d,"m",oe).call(this,String,t);switch(t[c(this,p,"f")]){case w["\
-    +"]:return c(this,d,"m",Wr).call(this,!1,t);case w["-"]:return c(this,d,"m",Wr).call(this,!0,t);default:return c(this,d,"m",Ct).call(this,!1,c(this,d,"m",ie).bind(
-    this,0),t)}},Wr=function(e,t){var n;let s=c(this,d,"m",ie).bind(this,0);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ct).bind(this,e,s):c(
-    this,d,"m",Ct).call(this,e,s,t)},Ct=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},ie=function r(e,t){let n=c(this,
-    p,"f");do{let s=t[n];if(s===w["\r"])return b(this,p,n+2,"f"),e;e=e*10+s-w[0]}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Vr=function(e,t){
-    if(e===String)return c(this,d,"m",oe).call(this,String,t);switch(t[c(this,p,"f")]){case w["+"]:return c(this,d,"m",Gr).call(this,!1,t);case w["-"]:return c(this,
-    d,"m",Gr).call(this,!0,t);default:return c(this,d,"m",Ot).call(this,!1,c(this,d,"m",Yr).bind(this,0n),t)}},Gr=function(e,t){var n;let s=c(this,d,"m",Yr).bind(this,
-    0n);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ot).bind(this,e,s):c(this,d,"m",Ot).call(this,e,s,t)},Ot=function r(e,t,n){let s=t(n);return typeof s==
-    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},Yr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===w["\r"])return b(this,p,n+2,"f"),e;e=e*10n+BigInt(
-    s-w[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},zr=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",oe).call(this,e,
-    t);switch(t[c(this,p,"f")]){case w.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case w["+"]:return c(this,d,"m",Kr).call(this,!1,t);case w["-"]:return c(this,d,"m",
-    Kr).call(this,!0,t);default:return c(this,d,"m",Mt).call(this,!1,0,t)}},Kr=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
-    Mt).bind(this,e,0):c(this,d,"m",Mt).call(this,e,0,t)},Mt=function(e,t,n){return n[c(this,p,"f")]===w.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",Ei).
-    call(this,e,t,n)},Ei=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case w["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",Qr).
-    call(this,e,0,t,n):c(this,d,"m",Qr).bind(this,e,0,t);case w.E:case w.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",Ze).call(this,
+    en).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",$).call(this,this.onErrorReply,c(this,d,"m",tn).call(this,t));case m.RESP_TYPES.ARRAY:return c(
+    this,d,"m",$).call(this,this.onReply,c(this,d,"m",Nt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,d,"m",$).call(this,this.onReply,c(
+    this,d,"m",nn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,d,"m",$).call(this,this.onReply,c(this,d,"m",an).call(this,this.getTypeMapping(),
+    t));case m.RESP_TYPES.PUSH:return c(this,d,"m",$).call(this,this.onPush,c(this,d,"m",Nt).call(this,c(this,qt,"f"),t));default:throw new Error(`Unknown RESP type\
+     ${e} "${String.fromCharCode(e)}"`)}},$=function(e,t){return typeof t=="function"?(b(this,ee,c(this,d,"m",Ti).bind(this,e,t),"f"),!0):(e(t),!1)},Ti=function(e,t,n){
+    return b(this,ee,void 0,"f"),c(this,d,"m",$).call(this,e,t(n))},Ur=function(){return b(this,p,c(this,p,"f")+2,"f"),null},jr=function(e,t){let n=t[c(this,p,"f")]===
+    w.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Fr=function(e,t){if(e===String)return c(this,d,"m",oe).call(this,String,t);switch(t[c(this,p,"f")]){case w["\
+    +"]:return c(this,d,"m",Hr).call(this,!1,t);case w["-"]:return c(this,d,"m",Hr).call(this,!0,t);default:return c(this,d,"m",Ot).call(this,!1,c(this,d,"m",ie).bind(
+    this,0),t)}},Hr=function(e,t){var n;let s=c(this,d,"m",ie).bind(this,0);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ot).bind(this,e,s):c(
+    this,d,"m",Ot).call(this,e,s,t)},Ot=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},ie=function r(e,t){let n=c(this,
+    p,"f");do{let s=t[n];if(s===w["\r"])return b(this,p,n+2,"f"),e;e=e*10+s-w[0]}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Wr=function(e,t){
+    if(e===String)return c(this,d,"m",oe).call(this,String,t);switch(t[c(this,p,"f")]){case w["+"]:return c(this,d,"m",Vr).call(this,!1,t);case w["-"]:return c(this,
+    d,"m",Vr).call(this,!0,t);default:return c(this,d,"m",Mt).call(this,!1,c(this,d,"m",Gr).bind(this,0n),t)}},Vr=function(e,t){var n;let s=c(this,d,"m",Gr).bind(this,
+    0n);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Mt).bind(this,e,s):c(this,d,"m",Mt).call(this,e,s,t)},Mt=function r(e,t,n){let s=t(n);return typeof s==
+    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},Gr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===w["\r"])return b(this,p,n+2,"f"),e;e=e*10n+BigInt(
+    s-w[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Yr=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",oe).call(this,e,
+    t);switch(t[c(this,p,"f")]){case w.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case w["+"]:return c(this,d,"m",zr).call(this,!1,t);case w["-"]:return c(this,d,"m",
+    zr).call(this,!0,t);default:return c(this,d,"m",It).call(this,!1,0,t)}},zr=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
+    It).bind(this,e,0):c(this,d,"m",It).call(this,e,0,t)},It=function(e,t,n){return n[c(this,p,"f")]===w.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",Ai).
+    call(this,e,t,n)},Ai=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case w["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",Kr).
+    call(this,e,0,t,n):c(this,d,"m",Kr).bind(this,e,0,t);case w.E:case w.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",Ze).call(this,
     o,n):c(this,d,"m",Ze).bind(this,o)}case w["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-w[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,d,"m",r).
-    bind(this,e,t)},Qr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case w.E:case w.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
-    c(this,d,"m",Ze).bind(this,a):c(this,d,"m",Ze).call(this,a,s)}case w["\r"]:return b(this,p,i+2,"f"),e?-n:n}t<c(Je,Je,"f",pn).length&&(n+=(o-w[0])*c(Je,Je,"f",pn)[t++])}while(++i<
+    bind(this,e,t)},Kr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case w.E:case w.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
+    c(this,d,"m",Ze).bind(this,a):c(this,d,"m",Ze).call(this,a,s)}case w["\r"]:return b(this,p,i+2,"f"),e?-n:n}t<c(Je,Je,"f",fn).length&&(n+=(o-w[0])*c(Je,Je,"f",fn)[t++])}while(++i<
     s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Ze=function(e,t){var n,s;switch(t[c(this,p,"f")]){case w["+"]:return b(this,p,(n=c(this,p,"f"),
     ++n),"f")===t.length?c(this,d,"m",Ue).bind(this,!1,e,0):c(this,d,"m",Ue).call(this,!1,e,0,t);case w["-"]:return b(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
     this,d,"m",Ue).bind(this,!0,e,0):c(this,d,"m",Ue).call(this,!0,e,0,t)}return c(this,d,"m",Ue).call(this,!1,e,0,t)},Ue=function r(e,t,n,s){let i=c(this,p,"f");do{
-    let o=s[i];if(o===w["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-w[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Xr=
+    let o=s[i];if(o===w["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-w[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Qr=
     function(e,t){for(;e[t]!==w["\r"];)if(++t===e.length)return b(this,p,e.length,"f"),-1;return b(this,p,t+2,"f"),t},oe=function(e,t){let n=c(this,p,"f"),s=c(this,
-    d,"m",Xr).call(this,t,n);if(s===-1)return c(this,d,"m",xi).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},xi=function r(e,t,n){
-    let s=c(this,p,"f"),i=c(this,d,"m",Xr).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,d,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
+    d,"m",Qr).call(this,t,n);if(s===-1)return c(this,d,"m",Ci).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},Ci=function r(e,t,n){
+    let s=c(this,p,"f"),i=c(this,d,"m",Qr).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,d,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
     concat(e);return t===Buffer?o:o.toString()},et=function(e,t){if(t[c(this,p,"f")]===w["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,d,"m",ie).call(
-    this,0,t);return typeof n=="function"?c(this,d,"m",Ri).bind(this,n,e):c(this,p,"f")>=t.length?c(this,d,"m",ae).bind(this,n,e):c(this,d,"m",ae).call(this,n,e,t)},
-    Ri=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,d,"m",ae).bind(this,s,t):c(this,d,"m",
-    ae).call(this,s,t,n)},Jr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,d,"m",vi).
-    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},vi=function r(e,t,n,s,i){let o=c(this,p,"f")+
+    this,0,t);return typeof n=="function"?c(this,d,"m",Oi).bind(this,n,e):c(this,p,"f")>=t.length?c(this,d,"m",ae).bind(this,n,e):c(this,d,"m",ae).call(this,n,e,t)},
+    Oi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,d,"m",ae).bind(this,s,t):c(this,d,"m",
+    ae).call(this,s,t,n)},Xr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,d,"m",Mi).
+    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Mi=function r(e,t,n,s,i){let o=c(this,p,"f")+
     e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,d,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
-    "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ae=function(e,t,n){return c(this,d,"m",Jr).call(this,e,2,t,n)},Zr=function(e,t){
-    return c(this,d,"m",Pi).call(this,c(this,d,"m",ie).bind(this,0),e,t)},Pi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):
-    c(this,d,"m",Ti).call(this,s,t,n)},Ti=function(e,t,n){let s=e-4;return t===ji.VerbatimString?c(this,d,"m",Ai).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
-    p,"f")>=n.length?c(this,d,"m",ae).bind(this,s,t):c(this,d,"m",ae).call(this,s,t,n))},Ai=function(e,t){let n=c(this,d,"m",Jr).bind(this,3,1,String);return c(this,
-    p,"f")>=t.length?c(this,d,"m",en).bind(this,e,n):c(this,d,"m",en).call(this,e,n,t)},en=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).
-    bind(this,e,s):c(this,d,"m",Ci).call(this,e,s,n)},Ci=function(e,t,n){return c(this,d,"m",Oi).call(this,t,c(this,d,"m",ae).bind(this,e,String),n)},Oi=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new ji.VerbatimString(e,s)},tn=function(e){let t=c(this,d,"m",oe).call(this,String,e);return typeof t==
-    "function"?c(this,d,"m",Mi).bind(this,t):new Bt.SimpleError(t)},Mi=function r(e,t){let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Bt.SimpleError(
-    n)},rn=function(e){let t=c(this,d,"m",et).call(this,String,e);return typeof t=="function"?c(this,d,"m",Ii).bind(this,t):new Bt.BlobError(t)},Ii=function r(e,t){
-    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Bt.BlobError(n)},V=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
-    p,"f"),++n),"f")===t.length?c(this,d,"m",It).bind(this,s,e):c(this,d,"m",It).call(this,s,e,t)},It=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
-    d,"m",jr).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,d,"m",Fr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,d,"m",Hr).call(
-    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",Vr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
-    d,"m",zr).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",oe).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
-    BLOB_STRING:return c(this,d,"m",et).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",Zr).call(this,t[m.RESP_TYPES.
-    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",tn).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",rn).call(this,n);case m.
-    RESP_TYPES.ARRAY:return c(this,d,"m",Dt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,d,"m",sn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,d,"m",ln).
-    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},Dt=function(e,t){return t[c(this,p,"f")]===w["-"]?(b(this,p,c(this,
-    p,"f")+4,"f"),null):c(this,d,"m",nn).call(this,c(this,d,"m",ie).call(this,0,t),e,t)},nn=function(e,t,n){return typeof e=="function"?c(this,d,"m",Di).bind(this,e,
-    t):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},Di=function(e,t,n){return c(this,d,"m",nn).call(this,e(n),t,n)},tt=function r(e,t,n,s){for(let i=t;i<e.length;i++){
-    if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,i,n);let o=c(this,d,"m",V).call(this,n,s);if(typeof o=="function")return c(this,d,"m",Ni).bind(this,
-    e,i,o,n);e[i]=o}return e},Ni=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,d,"m",tt).call(this,
-    e,t,s,i))},sn=function(e,t){let n=c(this,d,"m",ie).call(this,0,t);return typeof n=="function"?c(this,d,"m",Li).bind(this,n,e):c(this,d,"m",on).call(this,n,e,t)},
-    Li=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",on).call(this,s,t,n)},on=function(e,t,n){return t[m.RESP_TYPES.
-    SET]===Set?c(this,d,"m",an).call(this,new Set,e,t,n):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},an=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
-    return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",V).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Bi).bind(this,e,t,i,n);e.add(i),--t}return e},
-    Bi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,d,"m",an).call(this,e,t-1,s,i))},ln=function(e,t){
-    let n=c(this,d,"m",ie).call(this,0,t);return typeof n=="function"?c(this,d,"m",$i).bind(this,n,e):c(this,d,"m",cn).call(this,n,e,t)},$i=function r(e,t,n){let s=e(
-    n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",cn).call(this,s,t,n)},cn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
-    this,d,"m",Nt).call(this,new Map,e,t,n);case Array:return c(this,d,"m",tt).call(this,new Array(e*2),0,t,n);default:return c(this,d,"m",Lt).call(this,{},e,t,n)}},
-    Nt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",dn).call(this,n,s);if(typeof i=="functio\
-    n")return c(this,d,"m",qi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",rt).bind(this,e,t,i,c(this,d,"m",V).bind(this,n),n);let o=c(this,d,
-    "m",V).call(this,n,s);if(typeof o=="function")return c(this,d,"m",rt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},dn=function(e,t){var n;let s=t[c(this,p,"f")];
-    return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",un).bind(this,s,e):c(this,d,"m",un).call(this,s,e,t)},un=function(e,t,n){switch(e){case m.RESP_TYPES.
+    "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ae=function(e,t,n){return c(this,d,"m",Xr).call(this,e,2,t,n)},Jr=function(e,t){
+    return c(this,d,"m",Ii).call(this,c(this,d,"m",ie).bind(this,0),e,t)},Ii=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):
+    c(this,d,"m",Di).call(this,s,t,n)},Di=function(e,t,n){let s=e-4;return t===Yi.VerbatimString?c(this,d,"m",Ni).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
+    p,"f")>=n.length?c(this,d,"m",ae).bind(this,s,t):c(this,d,"m",ae).call(this,s,t,n))},Ni=function(e,t){let n=c(this,d,"m",Xr).bind(this,3,1,String);return c(this,
+    p,"f")>=t.length?c(this,d,"m",Zr).bind(this,e,n):c(this,d,"m",Zr).call(this,e,n,t)},Zr=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).
+    bind(this,e,s):c(this,d,"m",Li).call(this,e,s,n)},Li=function(e,t,n){return c(this,d,"m",Bi).call(this,t,c(this,d,"m",ae).bind(this,e,String),n)},Bi=function r(e,t,n){
+    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new Yi.VerbatimString(e,s)},en=function(e){let t=c(this,d,"m",oe).call(this,String,e);return typeof t==
+    "function"?c(this,d,"m",$i).bind(this,t):new $t.SimpleError(t)},$i=function r(e,t){let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new $t.SimpleError(
+    n)},tn=function(e){let t=c(this,d,"m",et).call(this,String,e);return typeof t=="function"?c(this,d,"m",qi).bind(this,t):new $t.BlobError(t)},qi=function r(e,t){
+    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new $t.BlobError(n)},V=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
+    p,"f"),++n),"f")===t.length?c(this,d,"m",Dt).bind(this,s,e):c(this,d,"m",Dt).call(this,s,e,t)},Dt=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
+    d,"m",Ur).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,d,"m",jr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,d,"m",Fr).call(
+    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",Wr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
+    d,"m",Yr).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",oe).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
+    BLOB_STRING:return c(this,d,"m",et).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",Jr).call(this,t[m.RESP_TYPES.
+    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",en).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",tn).call(this,n);case m.
+    RESP_TYPES.ARRAY:return c(this,d,"m",Nt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,d,"m",nn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,d,"m",an).
+    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},Nt=function(e,t){return t[c(this,p,"f")]===w["-"]?(b(this,p,c(this,
+    p,"f")+4,"f"),null):c(this,d,"m",rn).call(this,c(this,d,"m",ie).call(this,0,t),e,t)},rn=function(e,t,n){return typeof e=="function"?c(this,d,"m",Ui).bind(this,e,
+    t):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},Ui=function(e,t,n){return c(this,d,"m",rn).call(this,e(n),t,n)},tt=function r(e,t,n,s){for(let i=t;i<e.length;i++){
+    if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,i,n);let o=c(this,d,"m",V).call(this,n,s);if(typeof o=="function")return c(this,d,"m",ji).bind(this,
+    e,i,o,n);e[i]=o}return e},ji=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,d,"m",tt).call(this,
+    e,t,s,i))},nn=function(e,t){let n=c(this,d,"m",ie).call(this,0,t);return typeof n=="function"?c(this,d,"m",Fi).bind(this,n,e):c(this,d,"m",sn).call(this,n,e,t)},
+    Fi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",sn).call(this,s,t,n)},sn=function(e,t,n){return t[m.RESP_TYPES.
+    SET]===Set?c(this,d,"m",on).call(this,new Set,e,t,n):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},on=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
+    return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",V).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Hi).bind(this,e,t,i,n);e.add(i),--t}return e},
+    Hi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,d,"m",on).call(this,e,t-1,s,i))},an=function(e,t){
+    let n=c(this,d,"m",ie).call(this,0,t);return typeof n=="function"?c(this,d,"m",Wi).bind(this,n,e):c(this,d,"m",ln).call(this,n,e,t)},Wi=function r(e,t,n){let s=e(
+    n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",ln).call(this,s,t,n)},ln=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
+    this,d,"m",Lt).call(this,new Map,e,t,n);case Array:return c(this,d,"m",tt).call(this,new Array(e*2),0,t,n);default:return c(this,d,"m",Bt).call(this,{},e,t,n)}},
+    Lt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",cn).call(this,n,s);if(typeof i=="functio\
+    n")return c(this,d,"m",Vi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",rt).bind(this,e,t,i,c(this,d,"m",V).bind(this,n),n);let o=c(this,d,
+    "m",V).call(this,n,s);if(typeof o=="function")return c(this,d,"m",rt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},cn=function(e,t){var n;let s=t[c(this,p,"f")];
+    return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",dn).bind(this,s,e):c(this,d,"m",dn).call(this,s,e,t)},dn=function(e,t,n){switch(e){case m.RESP_TYPES.
     SIMPLE_STRING:return c(this,d,"m",oe).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",et).call(this,String,n);default:return c(this,d,"m",
-    It).call(this,e,t,n)}},qi=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
+    Dt).call(this,e,t,n)}},Vi=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
     this,d,"m",rt).bind(this,e,t,o,c(this,d,"m",V).bind(this,s),s);let a=c(this,d,"m",V).call(this,s,i);return typeof a=="function"?c(this,d,"m",rt).bind(this,e,t,o,
-    a,s):(e.set(o,a),c(this,d,"m",Nt).call(this,e,t-1,s,i))},rt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,d,"m",r).bind(this,e,t,n,a,i):
-    (e.set(n,a),c(this,d,"m",Nt).call(this,e,t-1,i,o))},Lt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(
-    this,d,"m",dn).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Ui).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",nt).bind(this,e,
+    a,s):(e.set(o,a),c(this,d,"m",Lt).call(this,e,t-1,s,i))},rt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,d,"m",r).bind(this,e,t,n,a,i):
+    (e.set(n,a),c(this,d,"m",Lt).call(this,e,t-1,i,o))},Bt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(
+    this,d,"m",cn).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Gi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",nt).bind(this,e,
     t,i,c(this,d,"m",V).bind(this,n),n);let o=c(this,d,"m",V).call(this,n,s);if(typeof o=="function")return c(this,d,"m",nt).bind(this,e,t,i,o,n);i==="__proto__"||i===
-    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},Ui=function r(e,t,n,s,i){let o=n(i);if(typeof o==
+    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},Gi=function r(e,t,n,s,i){let o=n(i);if(typeof o==
     "function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,d,"m",nt).bind(this,e,t,o,c(this,d,"m",V).bind(this,s),s);let a=c(
     this,d,"m",V).call(this,s,i);return typeof a=="function"?c(this,d,"m",nt).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
-    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,d,"m",Lt).call(this,e,t-1,s,i))},nt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
+    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,d,"m",Bt).call(this,e,t-1,s,i))},nt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
     d,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,d,
-    "m",Lt).call(this,e,t-1,i,o))};pn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Yi=g(gn=>{"use strict";Object.defineProperty(gn,"__esModule",{value:!0});var Wi=Z(),ld=F(),Vi=Si(),L=Hi(),Gi=(0,ld.Debug)("dataHandler"),mn=class{constructor(e,t){
-    this.redis=e;let n=ud(t),s=new L.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    "m",Bt).call(this,e,t-1,i,o))};fn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Zi=g(mn=>{"use strict";Object.defineProperty(mn,"__esModule",{value:!0});var Qi=Z(),pd=j(),Xi=xi(),L=Ki(),Ji=(0,pd.Debug)("dataHandler"),hn=class{constructor(e,t){
+    this.redis=e;let n=md(t),s=new L.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
     redis.emit("moved"),this.redis.handleReconnection(e,t)}returnReply(e){if(this.handleMonitorReply(e)||this.redis.condition.protocol!==3&&this.handleSubscriberReply(
-    e))return;let t=this.shiftCommand(e);t&&(Wi.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new Vi.default,this.redis.
-    condition.subscriber.add(t.command.name,e[1].toString()),yn(t.command,e[2])||this.redis.commandQueue.unshift(t)):Wi.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
-    name)?hn(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
-    switch(Gi('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
-    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new Vi.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
-    shiftCommand(e);if(!s)return;yn(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
+    e))return;let t=this.shiftCommand(e);t&&(Qi.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new Xi.default,this.redis.
+    condition.subscriber.add(t.command.name,e[1].toString()),pn(t.command,e[2])||this.redis.commandQueue.unshift(t)):Qi.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
+    name)?yn(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
+    switch(Ji('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
+    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new Xi.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
+    shiftCommand(e);if(!s)return;pn(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
     condition.subscriber){let i=e[1]?e[1].toString():null;i&&this.redis.condition.subscriber.del(t,i)}let n=e[2];if(Number(n)===0&&(this.redis.condition.subscriber=
-    !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;hn(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
+    !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;yn(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
     let t=this.redis.commandQueue.peekFront();return t&&t.command.name.toLowerCase()===e?!1:(e==="sunsubscribe"&&this.redis.emit("moved"),!0)}handleSubscriberReply(e){
-    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(Gi('receive reply "%s" in subscriber mode',t),t){case"message":this.
+    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(Ji('receive reply "%s" in subscriber mode',t),t){case"message":this.
     redis.listeners("message").length>0&&this.redis.emit("message",e[1].toString(),e[2]?e[2].toString():""),this.redis.emit("messageBuffer",e[1],e[2]);break;case"pm\
     essage":{let n=e[1].toString();this.redis.listeners("pmessage").length>0&&this.redis.emit("pmessage",n,e[2].toString(),e[3].toString()),this.redis.emit("pmessag\
     eBuffer",n,e[2],e[3]);break}case"smessage":{this.redis.listeners("smessage").length>0&&this.redis.emit("smessage",e[1].toString(),e[2]?e[2].toString():""),this.
     redis.emit("smessageBuffer",e[1],e[2]);break}case"ssubscribe":case"subscribe":case"psubscribe":{let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
-    shiftCommand(e);if(!s)return;yn(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{let n=e[1]?e[1].
+    shiftCommand(e);if(!s)return;pn(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{let n=e[1]?e[1].
     toString():null;n&&this.redis.condition.subscriber.del(t,n);let s=e[2];if(Number(s)===0&&(this.redis.condition.subscriber=!1),this.handleUnsolicitedUnsubscribe(
-    t))break;let i=this.shiftCommand(e);if(!i)return;hn(i.command,s)||this.redis.commandQueue.unshift(i);break}default:{let n=this.shiftCommand(e);if(!n)return;n.command.
+    t))break;let i=this.shiftCommand(e);if(!i)return;yn(i.command,s)||this.redis.commandQueue.unshift(i);break}default:{let n=this.shiftCommand(e);if(!n)return;n.command.
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};gn.default=mn;var cd={[L.RESP_TYPES.SIMPLE_STRING]:Buffer,
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};mn.default=hn;var yd={[L.RESP_TYPES.SIMPLE_STRING]:Buffer,
     [L.RESP_TYPES.BLOB_STRING]:Buffer,[L.RESP_TYPES.VERBATIM_STRING]:Buffer,[L.RESP_TYPES.BIG_NUMBER]:String,[L.RESP_TYPES.DOUBLE]:Buffer,[L.RESP_TYPES.BOOLEAN]:Number,
-    [L.RESP_TYPES.MAP]:Array,[L.RESP_TYPES.SET]:Array},dd={[L.RESP_TYPES.SIMPLE_STRING]:Buffer,[L.RESP_TYPES.BLOB_STRING]:Buffer,[L.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [L.RESP_TYPES.BIG_NUMBER]:String,[L.RESP_TYPES.SET]:Array};function ud(r){let e=r.replyMapping==="resp3"?dd:cd;return r.stringNumbers?{...e,[L.RESP_TYPES.NUMBER]:String,
-    [L.RESP_TYPES.DOUBLE]:String}:e}var le=new WeakMap;function yn(r,e){let t=le.has(r)?le.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),le.delete(r),!0):(le.
-    set(r,t),!1)}function hn(r,e){let t=le.has(r)?le.get(r):r.args.length;return t===0?Number(e)===0?(le.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
+    [L.RESP_TYPES.MAP]:Array,[L.RESP_TYPES.SET]:Array},hd={[L.RESP_TYPES.SIMPLE_STRING]:Buffer,[L.RESP_TYPES.BLOB_STRING]:Buffer,[L.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [L.RESP_TYPES.BIG_NUMBER]:String,[L.RESP_TYPES.SET]:Array};function md(r){let e=r.replyMapping==="resp3"?hd:yd;return r.stringNumbers?{...e,[L.RESP_TYPES.NUMBER]:String,
+    [L.RESP_TYPES.DOUBLE]:String}:e}var le=new WeakMap;function pn(r,e){let t=le.has(r)?le.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),le.delete(r),!0):(le.
+    set(r,t),!1)}function yn(r,e){let t=le.has(r)?le.get(r):r.args.length;return t===0?Number(e)===0?(le.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
     (le.set(r,t),!1))}});var st=g(x=>{"use strict";Object.defineProperty(x,"__esModule",{value:!0});x.interceptHimportControlCommand=x.isHimportControlCommand=x.isInternalHimportCommand=
     x.unbindHimportCoordinator=x.setHimportRole=x.interceptHimportPipeline=x.interceptHimportCommand=x.getHimportBinding=x.bindHimportCoordinator=x.cloneHimportFieldsets=
-    x.hasHimportCoordinator=void 0;var Ki=Z(),fd=F();x.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Ee=new WeakMap,Qi=new WeakSet,pd=(0,fd.Debug)("himp\
-    ort");function zi(r){return r instanceof Buffer?Buffer.from(r):r}function Sn(r){return Buffer.from(r).toString("base64")}function Xi(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function yd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+    x.hasHimportCoordinator=void 0;var to=Z(),gd=j();x.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Ee=new WeakMap,ro=new WeakSet,Sd=(0,gd.Debug)("himp\
+    ort");function eo(r){return r instanceof Buffer?Buffer.from(r):r}function gn(r){return Buffer.from(r).toString("base64")}function no(r){return r===void 0?"":Buffer.
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function bd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
-    h HIMPORT fieldset fields value must be an array");let s=zi(n.name),i=Sn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
-    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return zi(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}x.cloneHimportFieldsets=yd;var bn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
-    new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:Sn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
+    h HIMPORT fieldset fields value must be an array");let s=eo(n.name),i=gn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
+    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return eo(a)});return Object.freeze(
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}x.cloneHimportFieldsets=bd;var Sn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:gn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
-    "himport"||Xi(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(Sn(n));if(!s)return;let i={
+    "himport"||no(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(gn(n));if(!s)return;let i={
     definition:s,recoveryAttempts:0,recoveryInstalled:!1};return this.managedSets.set(e,i),i}prepareCommand(e,t){let n=this.classify(t);if(n)return this.ensurePrepared(
     e,n.definition)}hasManagedSet(e){return e.some(t=>this.classify(t)!==void 0)}prepareCommands(e,t){let n=new Set;for(let s of t){let i=this.prepareCommand(e,s);i&&
     n.add(i)}if(n.size!==0)return Promise.all(n).then(()=>{})}interceptCommand(e,t,n,s){if(t.isSettled)return!0;if(t.name.toLowerCase()==="reset"&&this.invalidate(e),
@@ -2532,62 +2538,62 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!wd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Pd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
     ensurePrepared(a,s.definition);Promise.resolve(u).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
-    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new Ki.default("h\
-    import",["PREPARE",t.name,...t.fields]);Qi.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
+    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new to.default("h\
+    import",["PREPARE",t.name,...t.fields]);ro.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
     this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};x.default=
-    bn;function hd(r,e,t){Ee.set(r,{coordinator:e,role:t}),r[x.hasHimportCoordinator]=!0}x.bindHimportCoordinator=hd;function md(r){return Ee.get(r)}x.getHimportBinding=
-    md;function gd(r,e,t,n){let s=Ee.get(r);return!s||s.role==="replica"||Ji(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}x.interceptHimportCommand=gd;function Sd({
+    Sn;function kd(r,e,t){Ee.set(r,{coordinator:e,role:t}),r[x.hasHimportCoordinator]=!0}x.bindHimportCoordinator=kd;function _d(r){return Ee.get(r)}x.getHimportBinding=
+    _d;function wd(r,e,t,n){let s=Ee.get(r);return!s||s.role==="replica"||so(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}x.interceptHimportCommand=wd;function Ed({
     owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Ee.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
      available for the pipeline")),!0;l=h,s(l)}let u=a.coordinator.prepareCommands(l,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}x.interceptHimportPipeline=
-    Sd;function bd(r,e){let t=Ee.get(r);t&&(t.role=e)}x.setHimportRole=bd;function kd(r){let e=Ee.get(r);e&&(e.coordinator.detach(r),Ee.delete(r)),r[x.hasHimportCoordinator]=
-    !1}x.unbindHimportCoordinator=kd;function Ji(r){return Qi.has(r)}x.isInternalHimportCommand=Ji;function Zi(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(Xi(r.args[0]))}x.isHimportControlCommand=Zi;function _d(r,e){if(!Zi(e)||r.length===0)return!1;let t=r.map(n=>{let s=new Ki.
+    Ed;function xd(r,e){let t=Ee.get(r);t&&(t.role=e)}x.setHimportRole=xd;function Rd(r){let e=Ee.get(r);e&&(e.coordinator.detach(r),Ee.delete(r)),r[x.hasHimportCoordinator]=
+    !1}x.unbindHimportCoordinator=Rd;function so(r){return ro.has(r)}x.isInternalHimportCommand=so;function io(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(no(r.args[0]))}x.isHimportControlCommand=io;function vd(r,e){if(!io(e)||r.length===0)return!1;let t=r.map(n=>{let s=new to.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&pd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}x.interceptHimportControlCommand=
-    _d;function wd(r){return r.message.toLowerCase().includes("no such fieldset")}});var io=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var Ed=Xe(),xd=Z(),
-    Rd=mi(),xe=F(),vd=gi(),Pd=Yi(),no=st(),I=(0,xe.Debug)("connection");function eo(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&Sd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}x.interceptHimportControlCommand=
+    vd;function Pd(r){return r.message.toLowerCase().includes("no such fieldset")}});var fo=g(F=>{"use strict";Object.defineProperty(F,"__esModule",{value:!0});F.readyHandler=F.errorHandler=F.closeHandler=F.connectHandler=void 0;var Td=Xe(),Ad=Z(),
+    Cd=wi(),xe=j(),Od=Ei(),Md=Zi(),co=st(),I=(0,xe.Debug)("connection");function oo(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
-    hello(n),errorHandler:ro})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:ro});r.condition.select&&e.push({kind:"sele\
+    hello(n),errorHandler:lo})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:lo});r.condition.select&&e.push({kind:"sele\
     ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(I("set the connection name [%s]",r.options.connectionName),
     e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(I("set the connection to readonly mode"),
     e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(I("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",vd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
-    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,no.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
-    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function to(r,e){if(e!==
+    "SETINFO","LIB-VER",Od.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,co.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
+    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function ao(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
-    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&so(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function Td(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Pd.
-    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,no.getHimportBinding)(r)?.coordinator.beginSession(
-    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await to(eo(r),r.condition.protocol)}catch(i){if(!n())return;
-    if(!so(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
+    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&uo(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
+    if(a){a(o.reason);continue}throw o.reason}}}function Id(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Md.
+    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,co.getHimportBinding)(r)?.coordinator.beginSession(
+    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await ao(oo(r),r.condition.protocol)}catch(i){if(!n())return;
+    if(!uo(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
      support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),I("server rejected RESP3, downgrading connection to \
-    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await to(eo(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
-    if(!n())return;if(!r.options.enableReadyCheck)return s()?H.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=Td;function ro(r){let e=r.
+    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await ao(oo(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
+    if(!n())return;if(!r.options.enableReadyCheck)return s()?F.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
+    connector.check(o)){if(!s())return;F.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}F.connectHandler=Id;function lo(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
-    on 5 and under.`);return}throw r}function so(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function kn(r){let e=new Ed.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function Ad(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(kn(n));continue}t++}}function Cd(r){
-    for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(kn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(kn(t))):e++}}function Od(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&Ad(r.commandQueue),r.offlineQueue.length&&Cd(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    on 5 and under.`);return}throw r}function uo(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
+    LO")}function bn(r){let e=new Td.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function Dd(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(bn(n));continue}t++}}function Nd(r){
+    for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(bn(t));break}t.inTransaction?(r.remove(
+    e,1),t.reject(bn(t))):e++}}function Ld(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&Dd(r.commandQueue),r.offlineQueue.length&&Nd(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
     r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,I("skip reconnecting since the connection\
      is manually closed."),e();if(typeof r.options.retryStrategy!="function")return I("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
     retryStrategy(++r.retryAttempts);if(typeof n!="number")return I("skip reconnecting because `retryStrategy` doesn't return a number"),e();I("reconnect in %sms",n),
     r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
     typeof s=="number"&&(s<0?I("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(I("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Rd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
-    Od;function Md(r){return function(e){I("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=Md;function Id(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return xd.default.
+    nd queue..."),r.flushQueue(new Cd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}F.closeHandler=
+    Ld;function Bd(r){return function(e){I("error: %s",e),r.silentEmit("error",e)}}F.errorHandler=Bd;function $d(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Ad.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
     null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(I("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
@@ -2596,48 +2602,48 @@ data:
     for(I("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
     t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){I("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(I("connect to db [%d]",e),r.select(e))}}H.readyHandler=Id});var oo=g(Ut=>{"use strict";Object.defineProperty(Ut,"__esModule",{value:!0});Ut.DEFAULT_REDIS_OPTIONS=void 0;Ut.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(I("connect to db [%d]",e),r.select(e))}}F.readyHandler=$d});var po=g(jt=>{"use strict";Object.defineProperty(jt,"__esModule",{value:!0});jt.DEFAULT_REDIS_OPTIONS=void 0;jt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var En=g(wn=>{"use strict";Object.defineProperty(wn,"__esModule",{value:!0});var Dd=require("stream"),_n=class extends Dd.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var wn=g(_n=>{"use strict";Object.defineProperty(_n,"__esModule",{value:!0});var qd=require("stream"),kn=class extends qd.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
-    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};wn.default=_n});var po=g(C=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.executeWithAutoPipelining=C.getFirstValueInFlattenedArray=C.shouldUseAutoPipelining=
-    C.notAllowedAutoPipelineCommands=C.kCallbacks=C.kExec=void 0;var lo=kt(),Nd=gt(),ao=_e(),jt=Oe();C.kExec=Symbol("exec");C.kCallbacks=Symbol("callbacks");C.notAllowedAutoPipelineCommands=
+    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};_n.default=kn});var bo=g(C=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.executeWithAutoPipelining=C.getFirstValueInFlattenedArray=C.shouldUseAutoPipelining=
+    C.notAllowedAutoPipelineCommands=C.kCallbacks=C.kExec=void 0;var ho=_t(),Ud=St(),yo=_e(),Ft=Oe();C.kExec=Symbol("exec");C.kCallbacks=Symbol("callbacks");C.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
-    function co(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
+    function mo(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
     delete(e);let n=t[C.kCallbacks];t[C.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&co(r,e)})}function Ld(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!C.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}C.shouldUseAutoPipelining=Ld;function uo(r){for(let e=0;e<
-    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,lo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}C.getFirstValueInFlattenedArray=uo;function Bd(r,e){if((0,jt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,jt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
-    if(n.length)return t[n[0]]}return uo(e)}function fo(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(lo.noop),(0,ao.default)(
-    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}fo(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Nd(`${i}${Bd(
-    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,jt.exists)(t)&&(0,jt.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
-    has(o)){let u=r.pipeline();u[C.kExec]=!1,u[C.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[C.kExec]||(a[C.kExec]=!0,setImmediate(co,r,
-    o));let l=new Promise(function(u,f){a[C.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,ao.default)(l,s)}
-    C.executeWithAutoPipelining=fo});var yo=g(Rn=>{"use strict";Object.defineProperty(Rn,"__esModule",{value:!0});var $d=require("crypto"),qd=Z(),Ud=_e(),xn=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,$d.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends qd.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&mo(r,e)})}function jd(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!C.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}C.shouldUseAutoPipelining=jd;function go(r){for(let e=0;e<
+    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,ho.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
+    0)return n[0]}}C.getFirstValueInFlattenedArray=go;function Fd(r,e){if((0,Ft.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,Ft.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    if(n.length)return t[n[0]]}return go(e)}function So(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(ho.noop),(0,yo.default)(
+    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}So(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Ud(`${i}${Fd(
+    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,Ft.exists)(t)&&(0,Ft.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
+    has(o)){let u=r.pipeline();u[C.kExec]=!1,u[C.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[C.kExec]||(a[C.kExec]=!0,setImmediate(mo,r,
+    o));let l=new Promise(function(u,f){a[C.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,yo.default)(l,s)}
+    C.executeWithAutoPipelining=So});var ko=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var Hd=require("crypto"),Wd=Z(),Vd=_e(),En=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,Hd.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends Wd.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,Ud.default)(i.promise,s),e.sendCommand(i)}};Rn.default=xn});var Tn=g(Pn=>{"use strict";Object.defineProperty(Pn,"__esModule",{value:!0});var jd=Oe(),Ft=po(),Fd=Z(),Hd=yo(),te=class{constructor(){this.options={},this.scriptsSet=
-    {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return vn.slice(0)}createBuiltinCommand(e){return{string:ce(null,e,"utf8"),buffer:ce(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=ce(e,e,"utf8"),this[e+"Buffer"]=ce(e+"Buffer",e,null)}defineCommand(e,t){let n=new Hd.default(t.lua,t.numberOfKeys,this.options.
-    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=ho(e,e,n,"utf8"),this[e+"Buffer"]=ho(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},vn=jd.list.filter(r=>r!=="monitor");vn.push("sentinel");vn.forEach(function(r){te.prototype[r]=ce(r,r,"utf8"),te.prototype[r+"Buffer"]=ce(
+    a)}),(0,Vd.default)(i.promise,s),e.sendCommand(i)}};xn.default=En});var Pn=g(vn=>{"use strict";Object.defineProperty(vn,"__esModule",{value:!0});var Gd=Oe(),Ht=bo(),Yd=Z(),zd=ko(),te=class{constructor(){this.options={},this.scriptsSet=
+    {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return Rn.slice(0)}createBuiltinCommand(e){return{string:ce(null,e,"utf8"),buffer:ce(null,e,null)}}addBuiltinCommand(e){
+    this.addedBuiltinSet.add(e),this[e]=ce(e,e,"utf8"),this[e+"Buffer"]=ce(e+"Buffer",e,null)}defineCommand(e,t){let n=new zd.default(t.lua,t.numberOfKeys,this.options.
+    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=_o(e,e,n,"utf8"),this[e+"Buffer"]=_o(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
+    s not implemented')}},Rn=Gd.list.filter(r=>r!=="monitor");Rn.push("sentinel");Rn.forEach(function(r){te.prototype[r]=ce(r,r,"utf8"),te.prototype[r+"Buffer"]=ce(
     r+"Buffer",r,null)});te.prototype.call=ce("call","utf8");te.prototype.callBuffer=ce("callBuffer",null);te.prototype.send_command=te.prototype.call;function ce(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
-    new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Ft.shouldUseAutoPipelining)(this,r,s)?(0,Ft.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new Fd.default(s,n,o,i))}}function ho(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
-    return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Ft.shouldUseAutoPipelining)(this,r,e)?(0,Ft.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}Pn.default=te});var On=g(Cn=>{"use strict";Object.defineProperty(Cn,"__esModule",{value:!0});var An=gt(),mo=Oe(),go=_e(),Wd=require("util"),Vd=Z(),Gd=require("buffer"),Yd=F(),zd=Tn(),
-    Kd=st();function Qd(r,e){let t=An(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[An(e[s])]!==n)return-1;return t}var de=class extends zd.
+    new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Ht.shouldUseAutoPipelining)(this,r,s)?(0,Ht.executeWithAutoPipelining)(this,r,s,n,i):
+    this.sendCommand(new Yd.default(s,n,o,i))}}function _o(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Ht.shouldUseAutoPipelining)(this,r,e)?(0,Ht.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
+    this,s,o,i)}}vn.default=te});var Cn=g(An=>{"use strict";Object.defineProperty(An,"__esModule",{value:!0});var Tn=St(),wo=Oe(),Eo=_e(),Kd=require("util"),Qd=Z(),Xd=require("buffer"),Jd=j(),Zd=Pn(),
+    eu=st();function tu(r,e){let t=Tn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Tn(e[s])]!==n)return-1;return t}var de=class extends Zd.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -2645,46 +2651,46 @@ data:
     name==="exec"&&Array.isArray(e[1])){let s=e[1].length;for(let i=0;i<s;i++){if(e[1][i]instanceof Error)continue;let o=this._queue[t-(s-i)];try{e[1][i]=o.transformReply(
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
-    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,mo.exists)(l.name,{caseInsensitive:!0})&&(0,mo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
+    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,wo.exists)(l.name,{caseInsensitive:!0})&&(0,wo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
     s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,u=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!u&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let N=new Vd.default("asking");N.ignore=!0,this.sendCommand(N)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
+    (!l[S-1]||l[S-1].name!=="asking")){let N=new Qd.default("asking");N.ignore=!0,this.sendCommand(N)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,N){
     o.preferKey=N,h.slots[S]?h.slots[S][0]!==N&&(h.slots[S]=[N]):h.slots[S]=[N],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,N){o.preferKey=N,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
-    [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};Cn.default=de;
-    var Xd=de.prototype.multi;de.prototype.multi=function(){return this._transactions+=1,Xd.apply(this,arguments)};var So=de.prototype.execBuffer;de.prototype.execBuffer=
-    (0,Wd.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),So.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");de.
-    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Yd.noop),r&&!this.nodeifiedPromise&&
-    (this.nodeifiedPromise=!0,(0,go.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
-    0)return this._transactions-=1,So.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,go.default)(this.promise,r)),this._queue.length||this.
-    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&An.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=Qd(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,Kd.
+    [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};An.default=de;
+    var ru=de.prototype.multi;de.prototype.multi=function(){return this._transactions+=1,ru.apply(this,arguments)};var xo=de.prototype.execBuffer;de.prototype.execBuffer=
+    (0,Kd.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),xo.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");de.
+    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Jd.noop),r&&!this.nodeifiedPromise&&
+    (this.nodeifiedPromise=!0,(0,Eo.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
+    0)return this._transactions-=1,xo.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Eo.default)(this.promise,r)),this._queue.length||this.
+    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&Tn.generateMulti(
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=tu(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,eu.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
     l,u={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=Gd.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),u.destination.redis.
+    f.length>=Xd.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),u.destination.redis.
     stream.write(Buffer.concat(l))):u.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    u,n);return t.promise}}});var Dn=g(Y=>{"use strict";Object.defineProperty(Y,"__esModule",{value:!0});Y.traceConnect=Y.traceBatch=Y.traceCommand=Y.sanitizeArgs=void 0;var Jd=[{regex:/^ECHO/i,
+    u,n);return t.promise}}});var In=g(Y=>{"use strict";Object.defineProperty(Y,"__esModule",{value:!0});Y.traceConnect=Y.traceBatch=Y.traceCommand=Y.sanitizeArgs=void 0;var nu=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function Zd(r,e){let t=0;for(let s of Jd)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}Y.sanitizeArgs=Zd;var it=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
-    nnel"):require("node:diagnostics_channel")}catch{return}})(),Mn=it&&typeof it.tracingChannel=="function",bo=Mn?it.tracingChannel("ioredis:command"):void 0,ko=Mn?
-    it.tracingChannel("ioredis:batch"):void 0,_o=Mn?it.tracingChannel("ioredis:connect"):void 0;function In(r){return!!r&&r.hasSubscribers!==!1}var wo=()=>{};function eu(r,e){
-    if(!In(bo))return r();let t=bo.tracePromise(r,e());return t.catch(wo),t}Y.traceCommand=eu;function tu(r,e){if(!In(ko))return r();let t=ko.tracePromise(r,e());return t.
-    catch(wo),t}Y.traceBatch=tu;function ru(r,e){return In(_o)?_o.tracePromise(r,e()):r()}Y.traceConnect=ru});var xo=g(Ht=>{"use strict";Object.defineProperty(Ht,"__esModule",{value:!0});Ht.addTransactionSupport=void 0;var Nn=F(),Ln=_e(),Eo=On(),nu=Dn();function su(r){r.
-    pipeline=function(n){let s=new Eo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
-    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Eo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
-    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Nn.noop),(0,Ln.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
+    args:-1}];function su(r,e){let t=0;for(let s of nu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}Y.sanitizeArgs=su;var it=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    nnel"):require("node:diagnostics_channel")}catch{return}})(),On=it&&typeof it.tracingChannel=="function",Ro=On?it.tracingChannel("ioredis:command"):void 0,vo=On?
+    it.tracingChannel("ioredis:batch"):void 0,Po=On?it.tracingChannel("ioredis:connect"):void 0;function Mn(r){return!!r&&r.hasSubscribers!==!1}var To=()=>{};function iu(r,e){
+    if(!Mn(Ro))return r();let t=Ro.tracePromise(r,e());return t.catch(To),t}Y.traceCommand=iu;function ou(r,e){if(!Mn(vo))return r();let t=vo.tracePromise(r,e());return t.
+    catch(To),t}Y.traceBatch=ou;function au(r,e){return Mn(Po)?Po.tracePromise(r,e()):r()}Y.traceConnect=au});var Co=g(Wt=>{"use strict";Object.defineProperty(Wt,"__esModule",{value:!0});Wt.addTransactionSupport=void 0;var Dn=j(),Nn=_e(),Ao=Cn(),lu=In();function cu(r){r.
+    pipeline=function(n){let s=new Ao.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
+    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Ao.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
+    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Dn.noop),(0,Nn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
     N=>{if(N){S(N);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
-    it.");if(S[0]){S[0].previousErrors=[];for(let N=0;N<h.length-1;++N)h[N][0]&&S[0].previousErrors.push(h[N][0]);throw S[0]}return(0,Nn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,nu.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,Ln.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
-    function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Ln.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Nn.wrapMultiResult)(s)),s}),n)}}Ht.addTransactionSupport=su});var Ro=g(Bn=>{"use strict";Object.defineProperty(Bn,"__esModule",{value:!0});function iu(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Bn.default=iu});var Po=g((Jp,vo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    it.");if(S[0]){S[0].previousErrors=[];for(let N=0;N<h.length-1;++N)h[N][0]&&S[0].previousErrors.push(h[N][0]);throw S[0]}return(0,Dn.wrapMultiResult)(S[1])}),y="\
+    _buildBatchContext"in this.redis?(0,lu.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,Nn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Nn.default)(t.call(this).then(function(s){return Array.
+    isArray(s)&&(s=(0,Dn.wrapMultiResult)(s)),s}),n)}}Wt.addTransactionSupport=cu});var Oo=g(Ln=>{"use strict";Object.defineProperty(Ln,"__esModule",{value:!0});function du(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Ln.default=du});var Io=g((Jp,Mo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}A.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};A.prototype.get=function(e){return this.peekAt(e)};A.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};A.prototype.
     peekFront=function(){return this.peek()};A.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(A.prototype,"length",{get:function(){return this.
@@ -2718,19 +2724,19 @@ data:
     _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};A.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};A.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};vo.exports=A});var Ke=g(Un=>{"use strict";var Co;Object.defineProperty(Un,"__esModule",{value:!0});var To=Oe(),Oo=require("events"),$n=_e(),ou=ur(),ye=Z(),au=ai(),lu=xt(),ue=io(),
-    Mo=oo(),cu=En(),du=xo(),re=F(),qn=Dn(),uu=Ro(),fu=Tn(),fe=kt(),je=st(),pu=st(),Ao=Po(),pe=(0,re.Debug)("redis"),he=class r extends fu.default{static createClient(...e){
+    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Mo.exports=A});var Ke=g(qn=>{"use strict";var Lo;Object.defineProperty(qn,"__esModule",{value:!0});var Do=Oe(),Bo=require("events"),Bn=_e(),uu=dr(),ye=Z(),fu=pi(),pu=Rt(),ue=fo(),
+    $o=po(),yu=wn(),hu=Co(),re=j(),$n=In(),mu=Oo(),gu=Pn(),fe=_t(),je=st(),Su=st(),No=Io(),pe=(0,re.Debug)("redis"),he=class r extends gu.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
-    manuallyClosing=!1,this[Co]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Oo.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,pu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,je.bindHimportCoordinator)(this,new je.default(this.options.
+    manuallyClosing=!1,this[Lo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Bo.EventEmitter.call(this),this.options.himportFieldsets=
+    (0,Su.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,je.bindHimportCoordinator)(this,new je.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new lu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new au.StandaloneConnector(this.options);this.options.
+    options.sentinels){let s=new pu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new fu.StandaloneConnector(this.options);this.options.
     scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(fe.
-    noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,qn.traceConnect)(()=>this._connect(),
-    ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,$n.default)(t,e)}_connect(){
+    noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,$n.traceConnect)(()=>this._connect(),
+    ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Bn.default)(t,e)}_connect(){
     return new Promise((e,t)=>{if(this.status==="connecting"||this.status==="connect"||this.status==="ready"){t(new Error("Redis is already connecting/connected"));
     return}this.connectionEpoch+=1,this.setStatus("connecting");let{options:n}=this;this.condition={select:n.db,auth:n.username?[n.username,n.password]:n.password,subscriber:!1,
-    protocol:n.protocol,replyMapping:n.protocol===3&&n.replyMapping==="resp3"?"resp3":"legacy",handshake:!1};let s=this;(0,$n.default)(this.connector.connect(function(i,o){
+    protocol:n.protocol,replyMapping:n.protocol===3&&n.replyMapping==="resp3"?"resp3":"legacy",handshake:!1};let s=this;(0,Bn.default)(this.connector.connect(function(i,o){
     s.silentEmit(i,o)}),function(i,o){if(i){s.flushQueue(i),s.silentEmit("error",i),t(i),s.setStatus("end");return}let a=n.tls?"secureConnect":"connect";if("sentine\
     ls"in n&&n.sentinels&&!n.enableTLSForSentinelMode&&(a="connect"),s.stream=o,n.noDelay&&o.setNoDelay(!0),typeof n.keepAlive=="number"&&(o.connecting?o.once(a,()=>{
     o.setKeepAlive(!0,n.keepAlive)}):o.setKeepAlive(!0,n.keepAlive)),o.connecting){if(o.once(a,ue.connectHandler(s)),n.connectTimeout){let f=!1;o.setTimeout(n.connectTimeout,
@@ -2740,14 +2746,14 @@ data:
     s.removeListener("close",u),e()};var u=function(){s.removeListener("ready",l),t(new Error(re.CONNECTION_CLOSED_ERROR_MSG))};s.once("ready",l),s.once("close",u)})})}disconnect(e=!1){
     e||(this.manuallyClosing=!0),this.reconnectTimeout&&!e&&(clearTimeout(this.reconnectTimeout),this.reconnectTimeout=null),this.status==="wait"?ue.closeHandler(this)():
     this.connector.disconnect()}end(){this.disconnect()}duplicate(e){return new r({...this.options,...e??{}})}get mode(){return this.options.monitor?"monitor":(0,re.
-    isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,$n.default)(
+    isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,Bn.default)(
     new Promise(function(n,s){t.once("error",s),t.once("monitoring",function(){n(t)})}),e)}sendCommand(e,t){if(e.setReplyContext(this.condition??this.options),this.
     status==="wait"&&this.connect().catch(fe.noop),this.status==="end")return e.reject(new Error(re.CONNECTION_CLOSED_ERROR_MSG)),e.promise;if((0,re.isResp2SubscriberMode)(
     this.condition)&&!ye.default.checkFlag("VALID_IN_SUBSCRIBER_MODE",e.name))return e.reject(new Error("Connection in subscriber mode, only subscriber commands may\
      be used")),e.promise;if(typeof this.options.commandTimeout=="number"&&e.setTimeout(this.options.commandTimeout),!t&&this[je.hasHimportCoordinator]&&(0,je.interceptHimportCommand)(
     this,e,this.status==="ready",()=>{this.sendCommand(e)}))return e.promise;let n=this.getBlockingTimeoutInMs(e),s=this.status==="ready"||!t&&this.status==="connec\
     t"&&this.condition?.handshake&&(ye.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,je.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
-    handshake&&(0,To.exists)(e.name,{caseInsensitive:!0})&&(0,To.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
+    handshake&&(0,Do.exists)(e.name,{caseInsensitive:!0})&&(0,Do.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
     _writableState&&this.stream._writableState.ended&&(s=!1):s=!1,s)pe.enabled&&pe("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
     name,e.args),t?"isPipeline"in t&&t.isPipeline?t.write(e.toWritable(t.destination.redis.stream)):t.write(e.toWritable(t)):this.stream.write(e.toWritable(this.stream)),
     this.commandQueue.push({command:e,stream:t,select:this.condition.select}),n!==void 0&&e.setBlockingTimeout(n),ye.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
@@ -2756,9 +2762,9 @@ data:
     e.resolve(Buffer.from("OK")),e.promise;if(pe.enabled&&pe("queue command[%s]: %d -> %s(%o)",this._getDescription(),this.condition.select,e.name,e.args),this.offlineQueue.
     push({command:e,stream:t,select:this.condition.select}),ye.default.checkFlag("BLOCKING_COMMANDS",e.name)){let i=this.getConfiguredBlockingTimeout();i!==void 0&&
     e.setBlockingTimeout(i)}}if(e.name==="select"&&(0,re.isInt)(e.args[0])){let i=parseInt(e.args[0],10);this.condition.select!==i&&(this.condition.select=i,this.emit(
-    "select",i),pe("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,qn.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
+    "select",i),pe("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,$n.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
     e)))}getBlockingTimeoutInMs(e){if(!ye.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let n=e.
-    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??Mo.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
+    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??$o.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
     if(typeof this.options.blockingTimeout=="number"&&this.options.blockingTimeout>0)return this.options.blockingTimeout}setSocketTimeout(){let e=this.stream;this.socketTimeoutTimer=
     setTimeout(()=>{e.destroy(new Error(`Socket timeout. Expecting data, but didn't receive any in ${this.options.socketTimeout}ms.`)),this.socketTimeoutTimer=void 0},
     this.options.socketTimeout),e.once("data",()=>{clearTimeout(this.socketTimeoutTimer),this.socketTimeoutTimer=void 0,this.commandQueue.length!==0&&this.setSocketTimeout()})}scanStream(e){
@@ -2773,17 +2779,17 @@ data:
     e)),n){case 1:case!0:this.status!=="reconnecting"&&this.disconnect(!0),t.command.reject(e);break;case 2:this.status!=="reconnecting"&&this.disconnect(!0),this.condition?.
     select!==t.select&&t.command.name!=="select"&&this.select(t.select),this.sendCommand(t.command);break;default:t.command.reject(e)}}_getServerAddress(){return"pa\
     th"in this.options&&this.options.path?{address:this.options.path,port:void 0}:{address:"host"in this.options&&this.options.host||"localhost",port:"port"in this.
-    options&&this.options.port||6379}}_buildCommandContext(e){let{address:t,port:n}=this._getServerAddress();return{command:e.name,args:(0,qn.sanitizeArgs)(e.name,e.
+    options&&this.options.port||6379}}_buildCommandContext(e){let{address:t,port:n}=this._getServerAddress();return{command:e.name,args:(0,$n.sanitizeArgs)(e.name,e.
     args),database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_buildBatchContext(e){let{address:t,port:n}=this._getServerAddress();return{
     batchMode:"MULTI",batchSize:e,database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_getDescription(){let e;return"path"in this.options&&
     this.options.path?e=this.options.path:this.stream&&this.stream.remoteAddress&&this.stream.remotePort?e=this.stream.remoteAddress+":"+this.stream.remotePort:"hos\
     t"in this.options&&this.options.host?e=this.options.host+":"+this.options.port:e="",this.options.connectionName&&(e+=` (${this.options.connectionName})`),e}resetCommandQueue(){
-    this.commandQueue=new Ao}resetOfflineQueue(){this.offlineQueue=new Ao}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
+    this.commandQueue=new No}resetOfflineQueue(){this.offlineQueue=new No}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
     "u"))if(typeof i=="object")(0,fe.defaults)(t,i);else if(typeof i=="string")(0,fe.defaults)(t,(0,re.parseURL)(i)),i.startsWith("rediss://")&&(n=!0);else if(typeof i==
     "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,fe.defaults)(t,{tls:!0}),(0,fe.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
     only supported with protocol 3');this.options=(0,re.resolveTLSProfile)(t)}setStatus(e,t){pe.enabled&&pe("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new cu.default({objectMode:!0,key:t,redis:this,
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new yu.default({objectMode:!0,key:t,redis:this,
     command:e,...n})}flushQueue(e,t){t=(0,fe.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
@@ -2791,67 +2797,68 @@ data:
     "string")return e(null,s);let i={},o=s.split(`\r
     `);for(let a=0;a<o.length;++a){let[l,...u]=o[a].split(":"),f=u.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;pe("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(fe.noop)}};Co=je.hasHimportCoordinator;he.Cluster=ou.default;he.Command=ye.default;he.defaultOptions=Mo.DEFAULT_REDIS_OPTIONS;
-    (0,uu.default)(he,Oo.EventEmitter);(0,du.addTransactionSupport)(he.prototype);Un.default=he});var No=g((v,Do)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
-    v.Pipeline=v.ScanStream=v.Command=v.Cluster=v.Redis=v.default=void 0;v=Do.exports=Ke().default;var yu=Ke();Object.defineProperty(v,"default",{enumerable:!0,get:function(){
-    return yu.default}});var hu=Ke();Object.defineProperty(v,"Redis",{enumerable:!0,get:function(){return hu.default}});var mu=ur();Object.defineProperty(v,"Cluster",
-    {enumerable:!0,get:function(){return mu.default}});var gu=Z();Object.defineProperty(v,"Command",{enumerable:!0,get:function(){return gu.default}});var Su=En();Object.
-    defineProperty(v,"ScanStream",{enumerable:!0,get:function(){return Su.default}});var bu=On();Object.defineProperty(v,"Pipeline",{enumerable:!0,get:function(){return bu.
-    default}});var ku=wt();Object.defineProperty(v,"AbstractConnector",{enumerable:!0,get:function(){return ku.default}});var Io=xt();Object.defineProperty(v,"Senti\
-    nelConnector",{enumerable:!0,get:function(){return Io.default}});Object.defineProperty(v,"SentinelIterator",{enumerable:!0,get:function(){return Io.SentinelIterator}});
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(fe.noop)}};Lo=je.hasHimportCoordinator;he.Cluster=uu.default;he.Command=ye.default;he.defaultOptions=$o.DEFAULT_REDIS_OPTIONS;
+    (0,mu.default)(he,Bo.EventEmitter);(0,hu.addTransactionSupport)(he.prototype);qn.default=he});var jo=g((v,Uo)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
+    v.Pipeline=v.ScanStream=v.Command=v.Cluster=v.Redis=v.default=void 0;v=Uo.exports=Ke().default;var bu=Ke();Object.defineProperty(v,"default",{enumerable:!0,get:function(){
+    return bu.default}});var ku=Ke();Object.defineProperty(v,"Redis",{enumerable:!0,get:function(){return ku.default}});var _u=dr();Object.defineProperty(v,"Cluster",
+    {enumerable:!0,get:function(){return _u.default}});var wu=Z();Object.defineProperty(v,"Command",{enumerable:!0,get:function(){return wu.default}});var Eu=wn();Object.
+    defineProperty(v,"ScanStream",{enumerable:!0,get:function(){return Eu.default}});var xu=Cn();Object.defineProperty(v,"Pipeline",{enumerable:!0,get:function(){return xu.
+    default}});var Ru=Et();Object.defineProperty(v,"AbstractConnector",{enumerable:!0,get:function(){return Ru.default}});var qo=Rt();Object.defineProperty(v,"Senti\
+    nelConnector",{enumerable:!0,get:function(){return qo.default}});Object.defineProperty(v,"SentinelIterator",{enumerable:!0,get:function(){return qo.SentinelIterator}});
     v.ReplyError=Xe().ReplyError;Object.defineProperty(v,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function _u(r,e){console.log(r?"Error: "+r:"Reply: "+e)}v.print=_u});function ds(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function us(r){let e;return t=>{t!==e&&r(t),e=t}}var ps=require("node:fs"),ys=require("node:net");var Ml={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Il("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
+    be used.")}});function vu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}v.print=vu});function ds(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}function us(r){let e;return t=>{t!==e&&r(t),e=t}}var bs=require("node:fs"),ks=require("node:net");var Ml={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Il("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Ae("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:Ae("MAX_LAG",1e3),strict:pt("FENCE"),holdsReplies:pt("HOLDS_REPLIES"),syncsWrites:pt("SYNCS_WRITES"),detectNodeLoss:pt("DETECT_NODE_LOSS"),grace:Ae("GRAC\
     E",1e3,1)};function Ae(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function pt(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(r,["yes","no"])==="yes"}}function Il(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Uf=Object.keys(Ml);function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{
-    host:n,port:s}:void 0}function _({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function hs(r,e){let t=new nr(r),n=e(t);if(t.problems.
-    length>0)throw new We(t.problems);return n}function ms(r){return(0,ps.readFileSync)(r,"utf8").replace(/\n+$/,"")}var nr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
+    oneOf(r,["yes","no"])==="yes"}}function Il(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Uf=Object.keys(Ml);var ps=require("node:net"),ys=require("node:tls");function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function _({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function hs({user:r,
+    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function ms(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var Dl=1e4,
+    fs=Buffer.allocUnsafe(64*1024);function yt({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:fs,callback:a=>(n?.(fs.subarray(0,a)),!0)},noDelay:!0,
+    keepAlive:!0,keepAliveInitialDelay:Dl};return t?(0,ys.connect)({...o,...t}):(0,ps.connect)(o)}var Nl=["ECONNRESET","ECONNABORTED","EPIPE"],Ll=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],Bl=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function gs(r,e){if(r instanceof AggregateError)return $l(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    Nl.includes(t)?{kind:"refused",message:n}:Bl.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function $l(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!Ll.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:t}}var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function _s(r,e){let t=new rr(r),n=e(t);if(t.problems.
+    length>0)throw new We(t.problems);return n}function ws(r){return(0,bs.readFileSync)(r,"utf8").replace(/\n+$/,"")}var rr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
-    "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>rr(s).length>
-    0&&rr(s).every(Dl),n=rr(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>tr(s).length>
+    0&&tr(s).every(ql),n=tr(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
     osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>K(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function rr(r){return r.split(" ").filter(e=>e!=="")}function Dl(r){return(0,ys.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    "but is not set":`got '${s}'`}`),"")}};function tr(r){return r.split(" ").filter(e=>e!=="")}function ql(r){return(0,ks.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
     test(r)}var R=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},P=class extends Error{};
     function M(r){return r.length===0?"none":r.join(", ")}async function Q(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new R(M(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[T(o.reason)]:[]);if(i.length>0)throw new P(
-    M(i))}function T(r){return r instanceof Error?r.message:String(r)}var gs="/switchover";var O=3e3,sr=2e3,Ce=500,Ss=2e3,bs=15e3,ht=6e4,ks=300,ir=7,_s={switchover:60,observe:300},ws={min:10,max:600},or={default:4,max:8},Es=50,xs=200,Rs=6e4,W={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},Kf=W.promotable+W.flowing+4e4+2*W.readBack;var Nl=["verify","switchover","observe"];function Ps(r){let e={MODE:"verify",READY_TIMEOUT:`${ks}`};return hs({...e,...r},t=>{let n=t.oneOf("MODE",Nl),s=vs(t,"P\
+    M(i))}function T(r){return r instanceof Error?r.message:String(r)}var Es="/switchover";var O=3e3,nr=2e3,Ce=500,xs=2e3,Rs=15e3,mt=6e4,vs=300,sr=7,Ps={switchover:60,observe:300},Ts={min:10,max:600},ir={default:4,max:8},As=50,Cs=200,Os=6e4,W={promotable:15e3,
+    flowing:1e4,steady:1e3,readBack:3e4},Kf=W.promotable+W.flowing+4e4+2*W.readBack;var Ul=["verify","switchover","observe"];function Is(r){let e={MODE:"verify",READY_TIMEOUT:`${vs}`};return _s({...e,...r},t=>{let n=t.oneOf("MODE",Ul),s=Ms(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
-    , digits, '.', '-', '_'"),sentinels:Ll(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Bl(t),servers:t.number("EXPECTED_SERVER\
+    , digits, '.', '-', '_'"),sentinels:jl(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Fl(t),servers:t.number("EXPECTED_SERVER\
     S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),user:t.optional("USER_NA\
-    ME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?vs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?Ul(t):void 0,externalHost:t.optional(
-    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("AGENTS")?$l(t):void 0,drill:n==="switchover"||n==="observe"?ql(t,n):void 0}})}
-    function Ll(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(_)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
-    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Bl(r){return["sentinel","master","read"].
-    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function $l(r){return{agents:r.addresses("AGEN\
-    TS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function ql(r,e){let{min:t,max:n}=ws;return{mode:e,limitSeconds:r.has("DRILL_LIMIT")?r.number(
-    "DRILL_LIMIT",t,n):_s[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,or.max):or.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}function Ul(r){
-    let e=t=>Ts(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function vs(r,e){let t=r.passwordFile(e),n=Ts(r,e,t);return n===
-    ""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Ts(r,e,t){try{return t?ms(t):void 0}catch(n){r.problems.
-    push(`'${t}' (${e}) cannot be read: ${T(n)}. Mount the Secret at that path`);return}}function As(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function ar(r,e,t){return As([r,e,t],{widths:[5,14],gap:" "})}var Ve=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    ME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?Ms(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?Vl(t):void 0,externalHost:t.optional(
+    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("AGENTS")?Hl(t):void 0,drill:n==="switchover"||n==="observe"?Wl(t,n):void 0}})}
+    function jl(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(_)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
+    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Fl(r){return["sentinel","master","read"].
+    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function Hl(r){return{agents:r.addresses("AGEN\
+    TS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function Wl(r,e){let{min:t,max:n}=Ts;return{mode:e,limitSeconds:r.has("DRILL_LIMIT")?r.number(
+    "DRILL_LIMIT",t,n):Ps[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,ir.max):ir.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}function Vl(r){
+    let e=t=>Ds(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Ms(r,e){let t=r.passwordFile(e),n=Ds(r,e,t);return n===
+    ""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Ds(r,e,t){try{return t?ws(t):void 0}catch(n){r.problems.
+    push(`'${t}' (${e}) cannot be read: ${T(n)}. Mount the Secret at that path`);return}}function Ns(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function or(r,e,t){return Ns([r,e,t],{widths:[5,14],gap:" "})}var Ve=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};function X(r,e,t){let n;return new Promise((s,i)=>{let o=setTimeout(()=>s(void 0),Math.max(0,r)),a=()=>i(t?.reason);
-    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var lt=Ol(No(),1);function Lo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
+    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var lt=Ol(jo(),1);function Fo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
 
     `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
     `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
-    `,n,"latin1")}return t.subarray(0,n)}function Bo(r){return`*${r.length}\r
+    `,n,"latin1")}return t.subarray(0,n)}function Ho(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var qo=require("node:net"),Uo=require("node:tls");function jo({user:r,password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Fo(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(r)}var wu=1e4,$o=Buffer.allocUnsafe(64*1024);function Wt({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:$o,callback:a=>(n?.($o.subarray(0,
-    a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:wu};return t?(0,Uo.connect)({...o,...t}):(0,qo.connect)(o)}var Eu=["ECONNRESET","ECONNABORTED","EPIPE"],xu=[
-    "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Ru=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Ho(r,e){if(r instanceof AggregateError)return vu(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    Eu.includes(t)?{kind:"refused",message:n}:Ru.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function vu(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!xu.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:t}}function j(r){return Array.isArray(r)}function Wo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    `).join("")}`}function H(r){return Array.isArray(r)}function Wo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function me(r){return r.kind!=="silent"?r.message:r.message??`n\
     o reply within ${Math.round(r.afterMs)} ms`}var Pu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Vo=32,Tu=64*1024,Au={"+":r=>r,"-":r=>({
     error:r}),":":Mu,"(":r=>r,",":Iu,"#":r=>r==="t"?1:0,_:()=>null},Cu=["$","!","="],Ou={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
@@ -2875,7 +2882,7 @@ data:
     return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function zo(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
     `'${r.slice(0,40)}' is not a length`);return Number(r)}var Ko=["subscribe","psubscribe","ssubscribe"],Du=["message","pmessage","smessage"],Nu=["CLIENT","REPLY","SKIP"],Lu=1e3,Bu=1e4,z=class r{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Vt((n,s)=>this.receive(n,s),t.
-    limits,t.encoding),this.socket=Wt(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Ho(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    limits,t.encoding),this.socket=yt(e,n=>this.take(n)),this.socket.on("error",n=>this.end(gs(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
@@ -2883,31 +2890,31 @@ data:
     resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??Bu)){let o=performance.now()-s.sentAt;
     return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(Nu,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=Lu}=this.endpoint,n=jo(this.endpoint);this.connectTimer=new Ve(t,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Fo(s.message);s.kind==="reply"||i?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=Lu}=this.endpoint,n=hs(this.endpoint);this.connectTimer=new Ve(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&ms(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
-    let s=performance.now(),i=Ko.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>jn(o,{kind:"silent",
+    let s=performance.now(),i=Ko.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Un(o,{kind:"silent",
     afterMs:performance.now()-s});o.timer=new Ve(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every($u)?e.map(Bo).join(""):Lo(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every($u)?e.map(Ho).join(""):Fo(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof q))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=j(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Ko.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(j(e)&&(t||this.subscribed&&Du.includes(String(n)))){this.options.onPush?.(e);return}let i=qu(e);s&&2*++this.replied>=this.pending.length&&(this.
-    pending.splice(0,this.replied),this.replied=0),s?jn(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    ended)return;let n=H(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Ko.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(H(e)&&(t||this.subscribed&&Du.includes(String(n)))){this.options.onPush?.(e);return}let i=qu(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?Un(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
-    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))jn(t,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function Fn(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=z.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
-    close(),o}function $u(r){return r.every(e=>typeof e=="string")}function jn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function qu(r){
-    return typeof r!="object"||r===null||j(r)?{kind:"reply",reply:r}:{kind:Wo(r.error),message:r.error}}function Fe(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Gt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=Uu(n);e.push({host:s.get("ip")??"",port:Hn(s,"port",0),state:s.get("state")??"",
-    offset:Hn(s,"offset",0),lagMs:ju(s,"lag")})}return e}function Uu(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Hn(r,e,t){let n=Number(r.get(e)??
-    Number.NaN);return Number.isNaN(n)?t:n}function ju(r,e){let t=Hn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}var Yt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return _(this.
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Un(t,e);this.settleReady(e),this.
+    settleClosed(e)}}};async function jn(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=z.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
+    close(),o}function $u(r){return r.every(e=>typeof e=="string")}function Un(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function qu(r){
+    return typeof r!="object"||r===null||H(r)?{kind:"reply",reply:r}:{kind:Wo(r.error),message:r.error}}function Fe(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Gt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=Uu(n);e.push({host:s.get("ip")??"",port:Fn(s,"port",0),state:s.get("state")??"",
+    offset:Fn(s,"offset",0),lagMs:ju(s,"lag")})}return e}function Uu(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Fn(r,e,t){let n=Number(r.get(e)??
+    Number.NaN);return Number.isNaN(n)?t:n}function ju(r,e){let t=Fn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}var Yt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return _(this.
     endpoint)}ask(...e){return this.execute(e)}async execute(e){let t=await this.send(e);if(t.kind==="reply")return t.reply;throw this.errorFor(t,e)}send(e){return this.
     connection.send(e,this.timeoutMs)}async info(e){return Fe(String(await this.ask("INFO",e)))}close(){this.connection.close()}errorFor(e,t){return new Error(`${t.
-    slice(0,2).join(" ")} failed on ${this.address}: ${me(e)}.`)}};var ge=class extends Error{},Se=class extends Error{},Wn=class extends Yt{errorFor(e){return Re(e,this.address)}async errorOf(...e){let t=await this.send(e);if(t.
+    slice(0,2).join(" ")} failed on ${this.address}: ${me(e)}.`)}};var ge=class extends Error{},Se=class extends Error{},Hn=class extends Yt{errorFor(e){return Re(e,this.address)}async errorOf(...e){let t=await this.send(e);if(t.
     kind==="reply")return;let n=Re(t,this.address);if(n instanceof Se)return n.message;throw n}};function zt(r,e){if(r.kind==="reply")return r.reply;throw Re(r,e)}function Re(r,e){
     switch(r.kind){case"silent":return new ge(`${e}: ${ot(r.message)}`);case"refused":case"untrusted":return new ge(`${e}: ${r.message}`);default:return new Se(r.message)}}
     function ot(r){return r??`no reply within ${O/1e3} s`}function ne(r,{user:e,password:t,tls:n},s){let i=z.open({...r,user:e,password:t,tls:n,connectTimeoutMs:O});
-    return Vn(new Wn(i,O),s)}async function Vn(r,e){try{return await e(r)}finally{r.close()}}function ve(r,e,t,n){return Q(r,s=>ne(s,e,n),t)}var Gn=50,Yn=1e3;function Qo(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:u})=>({
+    return Wn(new Hn(i,O),s)}async function Wn(r,e){try{return await e(r)}finally{r.close()}}function ve(r,e,t,n){return Q(r,s=>ne(s,e,n),t)}var Vn=50,Gn=1e3;function Qo(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:u})=>({
     host:l,port:u})),name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},
     failoverDetector:!0}}var at=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new lt.Redis({...Qo(e),lazyConnect:!0,
     retryStrategy:null,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:O,commandTimeout:O,sentinelCommandTimeout:O,sentinelRetryStrategy:()=>null,
@@ -2915,9 +2922,9 @@ data:
     await this.redis.call(e,...t)}catch(n){throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await X(
     2*O,e))throw new Error("connecting timed out")}explained(e){let n=!Qt(e)&&/Connection is closed|max retries per request/.test(T(e))?this.lastError??e:e;if(Qt(n))
     return new Se(n.message);let s=/timed? ?out/i.test(T(n))?ot():T(n);return new ge(`${this.address}: ${s}`)}},Kt=class{redis;lastError="none";closed=!1;constructor(e){
-    this.redis=new lt.Redis({...Qo(e),connectTimeout:Yn,sentinelCommandTimeout:Yn,commandTimeout:Yn,disconnectTimeout:200,retryStrategy:()=>Gn,sentinelRetryStrategy:()=>Gn,
+    this.redis=new lt.Redis({...Qo(e),connectTimeout:Gn,sentinelCommandTimeout:Gn,commandTimeout:Gn,disconnectTimeout:200,retryStrategy:()=>Vn,sentinelRetryStrategy:()=>Vn,
     sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READON\
-    LY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=T(n)});this.redis.on("end",()=>setTimeout(()=>this.reopen(),Gn))}get open(){return this.
+    LY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=T(n)});this.redis.on("end",()=>setTimeout(()=>this.reopen(),Vn))}get open(){return this.
     redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.closed||this.redis.connect().catch(()=>{})}};function Qt(r){return r instanceof
     lt.ReplyError}var Xo=require("node:crypto"),He=class{prefix=`redis-sentinel:verification:${(0,Xo.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}\
     :${e}`}toWrite(e){let t=this.name(e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var Zo=require("node:timers/promises");var ea="contract",Jo="written by the verification";async function ta({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Pe(
@@ -2930,95 +2937,95 @@ data:
     void 0||Date.now()>=e)return i;await(0,Zo.setTimeout)(Ce,void 0,{signal:t})}};return await Q(r.services,n,{expected:"a reply through every Service",fix:`run cdk\
     8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or NetworkPolicy`}),`replies through ${M(r.services.map(({address:s})=>_(s)))}`}function Fu({
     address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return ne(
-    r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var oa=8379;var zn=6380,Kn=6381;var Hu="127.0.2.";function aa(r){return r.replace(/^::ffff:/,"").startsWith(Hu)}function la(r){return r.split(`
+    r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var oa=8379;var Yn=6380,zn=6381;var Hu="127.0.2.";function aa(r){return r.replace(/^::ffff:/,"").startsWith(Hu)}function la(r){return r.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Wu(t("\
     addr")),field:t}})}function Wu(r){return r.replace(/:\d+$|[[\]]/g,"")}var ca="backup";function Vu(r){let e=Qn(r),t=n=>Number(e.get(n)??-1);return{master:Xn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply")}}function Gu(r){
-    return j(r)?r.map(e=>Xn(Qn(e))):[]}function Yu(r){return(j(r)?r.map(Qn):[]).map(t=>({...Xn(t),priority:Number(t.get("slave-priority")??-1),linkUp:t.get("master-\
-    link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function Xt(r){if(!j(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<
-    65536?{host:r[0],port:e}:void 0}async function Jt(r,e,t){let n=u=>r.send(["SENTINEL",u,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];
+    return H(r)?r.map(e=>Xn(Qn(e))):[]}function Yu(r){return(H(r)?r.map(Qn):[]).map(t=>({...Xn(t),priority:Number(t.get("slave-priority")??-1),linkUp:t.get("master-\
+    link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function Kn(r){if(!H(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<
+    65536?{host:r[0],port:e}:void 0}async function Xt(r,e,t){let n=u=>r.send(["SENTINEL",u,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];
     for(let u of s){if(u.kind!=="reply")return u;i.push(u.reply)}let[o=[],a=[],l=[]]=i;return{...Vu(o),replicas:Yu(a),otherSentinels:Gu(l)}}function Qn(r){let e=new Map;
-    if(j(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function Xn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.
-    get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var fa=require("node:dns/promises");async function Te(r){let e=await Promise.all(r.sentinels.map(n=>ua(n,{...r,password:r.sentinelPassword},s=>Ku(s,r.masterName)))),t=await Promise.all(pa({sentinels:e}).
-    map(n=>ua(n,r,Qu)));return{sentinels:e,servers:await zu(t)}}async function zu(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
-    if(!r.some(t))return[...r];let n=await Promise.all(e.map(da));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await da(s.view.follows));
-    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function da(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,fa.lookup)(e).catch(()=>({address:e}));
-    return _({host:n,port:t})}function D({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function be(r){let e=pa(r);if(e.length===0)throw new P(
-    "the Sentinels no longer report any server addresses");return e}function pa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(_)??[]);return[...new Set([
-    ...D(r),...e])].map(K).filter(n=>n!==void 0)}async function ua(r,e,t){let n=_(r);try{return{address:n,view:await ne(r,e,t)}}catch(s){return{address:n,failure:T(
-    s).replace(`${n}: `,"")}}}async function Ku(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),Jt(
-    r,e,O),t("CKQUORUM",e)]),a=Xt(zt(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Re(i,r.address);return{...i,
-    id:String(zt(n,r.address)),named:_(a),ckquorumReply:o.kind==="error"?o.message:String(zt(o,r.address))}}async function Qu(r){let[e,t]=await Promise.all([r.ask("\
+    if(H(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function Xn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.
+    get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var da=500;async function ua(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];
+    if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,da)??jn(o,a,da)),u=`Sentinel\
+     ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${u}: ${me(l)}`};let f=Kn(l.reply);return f?zu(r.server(f.host,f.port)):{kind:"error",message:`${u}\
+     does not monitor a master '${n}'`}}async function zu(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&H(t.reply)&&t.reply[0]===
+    "master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${me(t)}`}:{kind:"error",message:`${n} is not master`}}var ya=require("node:dns/promises");async function Te(r){let e=await Promise.all(r.sentinels.map(n=>pa(n,{...r,password:r.sentinelPassword},s=>Qu(s,r.masterName)))),t=await Promise.all(ha({sentinels:e}).
+    map(n=>pa(n,r,Xu)));return{sentinels:e,servers:await Ku(t)}}async function Ku(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    if(!r.some(t))return[...r];let n=await Promise.all(e.map(fa));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await fa(s.view.follows));
+    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function fa(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,ya.lookup)(e).catch(()=>({address:e}));
+    return _({host:n,port:t})}function D({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function be(r){let e=ha(r);if(e.length===0)throw new P(
+    "the Sentinels no longer report any server addresses");return e}function ha(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(_)??[]);return[...new Set([
+    ...D(r),...e])].map(K).filter(n=>n!==void 0)}async function pa(r,e,t){let n=_(r);try{return{address:n,view:await ne(r,e,t)}}catch(s){return{address:n,failure:T(
+    s).replace(`${n}: `,"")}}}async function Qu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),Xt(
+    r,e,O),t("CKQUORUM",e)]),a=Kn(zt(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Re(i,r.address);return{...i,
+    id:String(zt(n,r.address)),named:_(a),ckquorumReply:o.kind==="error"?o.message:String(zt(o,r.address))}}async function Xu(r){let[e,t]=await Promise.all([r.ask("\
     ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Fe(String(t)),u=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?_({host:s,port:i}):
     "",link:a?o:"",online:Gt(l).filter(({state:f})=>n==="master"&&f==="online").map(_),goodReplicas:u===void 0?void 0:Number(u)}}function ke({flags:r}){let e=["s_do\
-    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ya=20;async function ma({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${zn} for the master and ${Kn} for replicas`,
-    fix:"wait until the rolling update to the durable profile has replaced every pod"};return await ve(t,e,n,async s=>{let i=await Jt(s,r.masterName,O);if("kind"in i)
-    throw Re(i,s.address);let o=[...i.master.port===zn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==Kn)];return o.length===0?void 0:`${s.address} returns ${M(
-    o.map(_))}`}),`all ${t.length} Sentinels send clients to the relay`}async function ga({client:r,survey:e,settings:t}){let n=K(D(await e())[0]??"");if(!n)throw new P(
-    "no Sentinel returns a master");return await ne(n,t,async s=>{for(let i=0;i<ya;i++){let o=Number((await ha(r)).get("master_repl_offset")),a=Gt(await ha(s)).filter(
+    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ma=20;async function Sa({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${Yn} for the master and ${zn} for replicas`,
+    fix:"wait until the rolling update to the durable profile has replaced every pod"};return await ve(t,e,n,async s=>{let i=await Xt(s,r.masterName,O);if("kind"in i)
+    throw Re(i,s.address);let o=[...i.master.port===Yn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==zn)];return o.length===0?void 0:`${s.address} returns ${M(
+    o.map(_))}`}),`all ${t.length} Sentinels send clients to the relay`}async function ba({client:r,survey:e,settings:t}){let n=K(D(await e())[0]??"");if(!n)throw new P(
+    "no Sentinel returns a master");return await ne(n,t,async s=>{for(let i=0;i<ma;i++){let o=Number((await ga(r)).get("master_repl_offset")),a=Gt(await ga(s)).filter(
     l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new R(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,"check that the \
-    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ya} test reads returned only after ${t.minReplicas} of the replica\
-    s had confirmed the data`}async function Sa({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
-    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await ve(be(await r()),e,t,async n=>{let s=Xu(String(await n.
-    ask("CLIENT","LIST")));return s.length===0?void 0:`${M(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Xu(r){
+    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ma} test reads returned only after ${t.minReplicas} of the replica\
+    s had confirmed the data`}async function ka({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
+    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await ve(be(await r()),e,t,async n=>{let s=Ju(String(await n.
+    ask("CLIENT","LIST")));return s.length===0?void 0:`${M(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Ju(r){
     let e=la(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",ca].includes(s("user"))||s("cmd")==="\
-    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!aa(n))}async function ha(r){
-    return Fe(String(await r.ask("INFO","replication")))}var ka=require("node:crypto"),_a=require("node:tls");async function wa(r){let{withPassword:e,withoutPassword:t}=await xa(r);return await Q(e,n=>Jn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!aa(n))}async function ga(r){
+    return Fe(String(await r.ask("INFO","replication")))}var wa=require("node:crypto"),Ea=require("node:tls");async function xa(r){let{withPassword:e,withoutPassword:t}=await va(r);return await Q(e,n=>Jn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
     restart that pod to restore its password, and find the client that removed it"}),await Q(t,n=>Jn(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
-    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Ra(e.length,t.length)}async function Ea(r){let{withPassword:e,withoutPassword:t}=await xa(
-    r),n=(0,ka.randomBytes)(16).toString("hex");return await Q(e,s=>Jn(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
-     if ACL LIST shows 'nopass' for its default user"}),Ra(e.length,t.length)}async function xa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
-    i=be(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Ra(r,e){if(e===0)return`refu\
+    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Pa(e.length,t.length)}async function Ra(r){let{withPassword:e,withoutPassword:t}=await va(
+    r),n=(0,wa.randomBytes)(16).toString("hex");return await Q(e,s=>Jn(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
+     if ACL LIST shows 'nopass' for its default user"}),Pa(e.length,t.length)}async function va({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
+    i=be(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Pa(r,e){if(e===0)return`refu\
     sed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function Jn(r,{
     settings:e},t,n){let s=await ne(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a password";if(s===void 0)return n&&`${_(r)} \
-    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${_(r)} replied '${s}' ${i}`}var Ju=864e5;async function va({survey:r,settings:e}){let t=[...be(await r()),
-    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await Q(t,async a=>{let l=await Zu(a,e);n.push(l);let u=Date.parse(l.valid_to);s=Math.min(s,u);let f=(u-Date.now())/
-    Ju;return f<ir?`the certificate of ${_(a)} expires in ${f.toFixed(1)} days, on ${ba(u)}`:void 0},{expected:`certificates that are valid for at least ${ir} more \
-    days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,_a.checkServerIdentity)(
+    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${_(r)} replied '${s}' ${i}`}var Zu=864e5;async function Ta({survey:r,settings:e}){let t=[...be(await r()),
+    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await Q(t,async a=>{let l=await ef(a,e);n.push(l);let u=Date.parse(l.valid_to);s=Math.min(s,u);let f=(u-Date.now())/
+    Zu;return f<sr?`the certificate of ${_(a)} expires in ${f.toFixed(1)} days, on ${_a(u)}`:void 0},{expected:`certificates that are valid for at least ${sr} more \
+    days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Ea.checkServerIdentity)(
     o,a)))throw new R(`a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`\
-    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${ba(s)}`}function Zu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Wt({host:r,
+    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${_a(s)}`}function ef({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=yt({host:r,
     port:e,tls:t}),o=a=>s(new ge(`${_({host:r,port:e})}: ${a}`));i.setTimeout(O,()=>i.destroy(new Error(ot()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o(
-    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function ba(r){return new Date(r).toISOString().slice(0,10)}async function Pa({survey:r}){let e=await r(),t=es(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new R(`no reply f\
+    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function _a(r){return new Date(r).toISOString().slice(0,10)}async function Aa({survey:r}){let e=await r(),t=es(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new R(`no reply f\
     rom ${M(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the logs of these Sentinels, and the NetworkPolicies between them and this Job");let s=D(
     e);if(s.length!==1)throw new R(t.map(({address:i,view:o})=>`${i} reports ${o.named}`).join(", "),"the same master from all Sentinels","wait if a failover is in \
-    progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function Ta({survey:r}){let e=es(
+    progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function Ca({survey:r}){let e=es(
     await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`th\
     e stale Sentinel ${_(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&ke(h)!=="").map(h=>`${_(h)} ${ke(h)}`),u=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
     i.id&&!u.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${M(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
      addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new R(n.join("; "),`${e.length} different Sentinels, each of which sees the other ${e.
     length-1} as up and has no stale entries`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");
-    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function Aa({survey:r,settings:e}){let t=es(await r()),n=t.filter(({view:i})=>i.
+    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function Oa({survey:r,settings:e}){let t=es(await r()),n=t.filter(({view:i})=>i.
     quorum!==e.quorum);if(n.length>0)throw new R(n.map(({address:i,view:o})=>`quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`run SEN\
     TINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith(
     "OK"));if(s.length>0)throw new R(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
     KQUORUM is OK`}function es(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new P("no Sentinel replies any mo\
-    re");return e}async function Ca({survey:r,settings:e}){let t=await r(),n=ef(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address}\
-     as master, but its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...tf(t,n.address),...t.
-    sentinels.flatMap(({address:o,view:a})=>a?rf(o,a.replicas,s):[])];if(i.length>0)throw new R(i.join("; "),`master ${n.address} and its ${s} linked replicas, and \
+    re");return e}async function Ma({survey:r,settings:e}){let t=await r(),n=tf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address}\
+     as master, but its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...rf(t,n.address),...t.
+    sentinels.flatMap(({address:o,view:a})=>a?nf(o,a.replicas,s):[])];if(i.length>0)throw new R(i.join("; "),`master ${n.address} and its ${s} linked replicas, and \
     no other server`,`run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}\
-    , ${s} linked replicas`}function ef(r){let[e]=D(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new P(`master ${e??"unknown"}: ${t?.failure??"no\
-     Sentinel reports a master"}`);return t}function tf(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s}\
+    , ${s} linked replicas`}function tf(r){let[e]=D(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new P(`master ${e??"unknown"}: ${t?.failure??"no\
+     Sentinel reports a master"}`);return t}function rf(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s}\
     )`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t}\
-     is '${n.link}'`])}function rf(r,e,t){let n=e.filter(s=>ke(s)!=="").map(s=>`Sentinel ${r} sees ${_(s)} ${ke(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
-    length} replicas`,...n]}var Zn="replicated by the verification";async function Oa(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;
-    await e.ask("SET",s,Zn);let o=Date.now(),a=await e.ask("WAIT",String(i),String(sr)),l=Date.now()-o;if(Number(a)!==i)throw new R(`WAIT confirmed a write on only ${a}\
-     of the replicas within ${sr} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let u={expected:"the va\
-    lue that was just written, on each replica",fix:"check whether that replica has another master or accepts writes"};return await ve(await Ia(r),n,u,async f=>{let y=await f.
-    ask("GET",s);return y===Zn?void 0:`${f.address} has ${JSON.stringify(y)}`}),`a write reached all ${i} replicas in ${l} ms`}async function Ma(r){let e=r.keys.name(
-    "read-only"),t=await Ia(r),n={expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client t\
+     is '${n.link}'`])}function nf(r,e,t){let n=e.filter(s=>ke(s)!=="").map(s=>`Sentinel ${r} sees ${_(s)} ${ke(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
+    length} replicas`,...n]}var Zn="replicated by the verification";async function Ia(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;
+    await e.ask("SET",s,Zn);let o=Date.now(),a=await e.ask("WAIT",String(i),String(nr)),l=Date.now()-o;if(Number(a)!==i)throw new R(`WAIT confirmed a write on only ${a}\
+     of the replicas within ${nr} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let u={expected:"the va\
+    lue that was just written, on each replica",fix:"check whether that replica has another master or accepts writes"};return await ve(await Na(r),n,u,async f=>{let y=await f.
+    ask("GET",s);return y===Zn?void 0:`${f.address} has ${JSON.stringify(y)}`}),`a write reached all ${i} replicas in ${l} ms`}async function Da(r){let e=r.keys.name(
+    "read-only"),t=await Na(r),n={expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client t\
     hat changed it"};return await ve(t,r.settings,n,async s=>{let i=await s.errorOf("SET",e,Zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replie\
-    d '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length} replicas refuse writes`}async function Ia({survey:r}){let e=await r(),t=D(e);
-    return be(e).filter(n=>!t.includes(_(n)))}async function Da({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min\
+    d '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length} replicas refuse writes`}async function Na({survey:r}){let e=await r(),t=D(e);
+    return be(e).filter(n=>!t.includes(_(n)))}async function La({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min\
     -replicas-max-lag",e.maxLagSeconds]);let n=t.map(([i,o])=>`${i} ${o}`).join(", "),s={expected:`${n} on each server`,fix:`run ${t.map(([i,o])=>`CONFIG SET ${i} ${o}`).
     join(", ")} on these servers, and find the client that changed the configuration`};return await ve(be(await r()),e,s,async i=>{let a=(await Promise.all(t.map(([
     l])=>i.ask("CONFIG","GET",l)))).map(l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],u)=>a[u]===l))return`${t.map(([l],u)=>`${l} ${a[u]}`).join(",\
-     ")} on ${i.address}`}),`${n} on each server`}var tr=require("node:crypto"),pl=require("node:http"),yl=require("node:stream/consumers"),ut=require("node:timers/promises");function Na(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var nf=1;function La(r){return Na(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),nf)}var ts=require("node:crypto");function sf(r,e){return(0,ts.createHmac)("sha256",e).update(r).digest("hex")}function Ba(r,e,t){return sf(`switchover ${r} ${e}`,t)}function $a(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var qa="/incarnation",Ua="x-signature";function of(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&$a(
-    n,s)<=0}function ja(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!of(r)}function Fa(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
-    find((t,n)=>t?.head===n&&e(n))?.head}var rs=require("node:http");function ct(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
-    e)})}async function ns(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
-    s)}return Buffer.concat(t).toString()}async function Ha(r){return ns(await ct((0,rs.request)(r)))}function Wa(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+     ")} on ${i.address}`}),`${n} on each server`}var er=require("node:crypto"),pl=require("node:http"),yl=require("node:stream/consumers"),ut=require("node:timers/promises");function Ba(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var sf=1;function $a(r){return Ba(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),sf)}var ts=require("node:crypto");function of(r,e){return(0,ts.createHmac)("sha256",e).update(r).digest("hex")}function qa(r,e,t){return of(`switchover ${r} ${e}`,t)}function Ua(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ja="/incarnation",Fa="x-signature";function af(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Ua(
 immutable: true
 ---
 apiVersion: v1
@@ -3036,61 +3043,61 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-792501c9
+  name: development-verify-cc670c77
 data:
   verify.cjs.part2: |
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var af=2e3;function Va(r,e,t,n){let{acks:s}=e,i=za(s,t),o=Wa(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
+    n,s)<=0}function Ha(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!af(r)}function Wa(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    find((t,n)=>t?.head===n&&e(n))?.head}var rs=require("node:http");function ct(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
+    e)})}async function ns(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
+    s)}return Buffer.concat(t).toString()}async function Va(r){return ns(await ct((0,rs.request)(r)))}function Ga(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var lf=2e3;function Ya(r,e,t,n){let{acks:s}=e,i=Qa(s,t),o=Ga(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:u===null?null:Math.round(u),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
-    function Ga(r,{acks:e},t,n){let s=[],i=za(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
+    function za(r,{acks:e},t,n){let s=[],i=Qa(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>af?s.push({found:`\
-    no write acknowledged in the last ${Ka(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>lf?s.push({found:`\
+    no write acknowledged in the last ${Xa(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
-    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ya(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
-    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Ka(s)}`],`${i} writes acknowledg\
-    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function za(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Ka(r){return`${(r/
-    1e3).toFixed(1)} s`}var tl=require("node:timers/promises");var Qa=500;async function Xa(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};
-    let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,Qa)??Fn(o,a,Qa)),u=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${u}: ${me(
-    l)}`};let f=Xt(l.reply);return f?lf(r.server(f.host,f.port)):{kind:"error",message:`${u} does not monitor a master '${n}'`}}async function lf(r){let e=z.open(r),
-    t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&j(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.
-    kind!=="reply"?{...t,message:`${n}: ${me(t)}`}:{kind:"error",message:`${n} is not master`}}var Ja=require("node:timers/promises"),ss=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
+    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ka(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
+    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Xa(s)}`],`${i} writes acknowledg\
+    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function Qa(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Xa(r){return`${(r/
+    1e3).toFixed(1)} s`}var tl=require("node:timers/promises");var Ja=require("node:timers/promises"),ss=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,Ja.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Za(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ss(t,n);for(let u=1;;u++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,u)}await l.wait(i)}}var cf=500,df=1800,Zt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Kt(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    a)throw f;o?.(f,u)}await l.wait(i)}}var cf=500,df=1800,Jt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Kt(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
-    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/Es,1e3*n*s/Rs),o=performance.now();for(let a=0;!this.
+    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/As,1e3*n*s/Os),o=performance.now();for(let a=0;!this.
     stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,tl.setTimeout)(o-performance.now())}async writeOnce({
     redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",df),a=e.wait(i,cf).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Qt(l)?(this.refused++,this.refusal=T(l)):this.unanswered++}}},
-    el=500,rl=1e3;async function nl(r,e){let t=new Map;return await il(r,e,"MGET",(n,s)=>{let i=j(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function sl(r,e){return il(r,e,"UNLINK",()=>{})}async function il(r,e,t,n){let s=performance.now()+W.readBack,i,o=0,a=async l=>{let u=i??await Xa(uf(r),
+    el=500,rl=1e3;async function nl(r,e){let t=new Map;return await il(r,e,"MGET",(n,s)=>{let i=H(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
+    null)}),t}function sl(r,e){return il(r,e,"UNLINK",()=>{})}async function il(r,e,t,n){let s=performance.now()+W.readBack,i,o=0,a=async l=>{let u=i??await ua(uf(r),
     o++);if(!(u instanceof z))throw new Error(me(u));let f=await u.send([t,...l],rl);if(i=f.kind==="reply"?u:void 0,f.kind==="reply")return f.reply;throw u.close(),
     new Error(me(f))};try{for(let l=0;l<e.length;l+=el){let u=e.slice(l,l+el);n(u,await Za(()=>a(u),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
     function uf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=rl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
-    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var ol=require("node:http");function al(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[Fa(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var ff=64*1024;async function ll({host:r,port:e},t){let n=await ct((0,ol.request)({host:r,port:e,path:qa,timeout:t})),s=await ns(
+    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var ol=require("node:http");function al(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[Wa(e)??-1];a&&t(a)});Promise.
+    allSettled(n).then(()=>t(void 0))})}var ff=64*1024;async function ll({host:r,port:e},t){let n=await ct((0,ol.request)({host:r,port:e,path:ja,timeout:t})),s=await ns(
     n,ff);return n.statusCode===200?JSON.parse(s):void 0}function is(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=D(r);return n===void 0||s.length>0?t:[...t,...pf(
     r,n,e.servers-1)]}function pf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
-    replicas linked to master ${e} (linked: ${M(s)})`]}function er(r,e){let t=D(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
+    replicas linked to master ${e} (linked: ${M(s)})`]}function Zt(r,e){let t=D(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:u})=>a==="replica"&&l==="connected"&&u===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
     return[...t.length>1?[`the Sentinels to agree on one of the masters ${M(t)}`]:[],...n.flatMap(({address:a,view:l})=>yf(l,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
      within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function yf(r,e){let t=o=>o.filter(a=>ke(a)==="").length,n=ke(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function cl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await X(s-
-    Date.now(),Te(r),t)??o;let a=o===void 0?["the first replies"]:is(o,r),l=o===void 0||a.length>0?a:er(o,r);if(o!==void 0&&l.length===0)return o;let u=Date.now(),f=`${((u-
+    Date.now(),Te(r),t)??o;let a=o===void 0?["the first replies"]:is(o,r),l=o===void 0||a.length>0?a:Zt(o,r);if(o!==void 0&&l.length===0)return o;let u=Date.now(),f=`${((u-
     n)/1e3).toFixed(1)} s`;if(u>=s){if(o!==void 0&&a.length===0)return o;throw new P(`not ready after ${f} (READY_TIMEOUT): ${M(a)}`)}let y=M(l);(y!==i.text||u-i.at>=
-    bs)&&(e(`${f}: ${y}`),i={text:y,at:u}),await dt(Ce,s,t)}}async function dl(r,e,t=()=>Te(r)){let n=Date.now()+Ss;for(;;){let s=await t();if(Date.now()>=n||er(s,r).
+    Rs)&&(e(`${f}: ${y}`),i={text:y,at:u}),await dt(Ce,s,t)}}async function dl(r,e,t=()=>Te(r)){let n=Date.now()+xs;for(;;){let s=await t();if(Date.now()>=n||Zt(s,r).
     length===0)return s;await dt(Ce,n,e)}}async function dt(r,e,t){await X(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function ul(r,e,t,n){if(!r.receiving)
     return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>D(await Te(r)).length>0,a=us(e);for(;;){let l=await al(s.map(S=>ll(S,O)));if(l?l.phase==="active":await o())
     return;let{load:u,attached:f}=l??{};if(u?.state==="failed"){let S=`a failed data load from ${u.source}: ${u.problem??"no reason was recorded"}`;throw new R(S,"a\
-     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&ja(l))return"this site is a standby with a complete copy of the data. The rem\
+     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&Ha(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&f&&u?.state==="complete")return`receiving data: the copy of ${u.source} is complete. The remaining che\
     cks run only after the cutover`;let y=u?`the load from ${u.source} is ${u.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new P(`not ready (READY_TIMEOUT): ${h}`);a(h),await dt(Ce,n,t)}}async function hl(r,e){let t=await mf(r,e),n=new He,s=new Zt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await gf(
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new P(`not ready (READY_TIMEOUT): ${h}`);a(h),await dt(Ce,n,t)}}async function hl(r,e){let t=await mf(r,e),n=new He,s=new Jt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await gf(
     r,t,s);return await Sf(r,o,s,a)}finally{await s.stop(),await sl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
     e within 30 minutes: ${T(o)}`)}),process.off("unhandledRejection",i)}}async function mf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
     ({name:i})=>i);if(n.length>0)throw fl(`${M(n)} not healthy`,"Fix these checks first");let s=await gl(r,W.promotable,ml(r),e);if(typeof s!="string")return s;throw fl(
@@ -3102,47 +3109,47 @@ data:
     l times out in ${e.limitSeconds} s`);let h=kf(o);u={...u,to:D(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...ml(r)(S)]),u={...u,healthyAt:performance.now()},
     await(0,ut.setTimeout)(W.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...u,ended:performance.now()},failure:f}}
     async function Sf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof R?[]:[T(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
-    length} writes acknowledged, but not read back to check for losses`;try{a=await nl(r,[...a.keys()]);let f=Va(n,s,a,e.writers);t(f),l=Ya(f)}catch(f){o.push(`the \
-    writes could not be read back from a master: ${T(f)}`)}let u=Ga(n,s,a,e);if(i instanceof R&&u.unshift(i),u.length>0)throw new R([...u.map(f=>f.found),...o,l].join(
+    length} writes acknowledged, but not read back to check for losses`;try{a=await nl(r,[...a.keys()]);let f=Ya(n,s,a,e.writers);t(f),l=Ka(f)}catch(f){o.push(`the \
+    writes could not be read back from a master: ${T(f)}`)}let u=za(n,s,a,e);if(i instanceof R&&u.unshift(i),u.length>0)throw new R([...u.map(f=>f.found),...o,l].join(
     "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(u.map(f=>f.fix))].join("; "));if(o.length>0)throw new P(
     [...o,l].join("; "));return l}var bf=1e3;function ml(r){return e=>{let t=is(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
-    filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${_(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...er(e,r),...n,
+    filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${_(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...Zt(e,r),...n,
     ...s]}}function kf(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
     t ${r}`]}async function gl(r,e,t,n){let s=Date.now()+Math.max(e,bf),i=["the first replies"];for(;;){let o=await X(s-Date.now(),Te(r),n);if(o!==void 0&&(i=t(o)),
-    o!==void 0&&i.length===0)return o;if(Date.now()>=s)return M(i);await dt(xs,s,n)}}async function _f(r,e){let t=Date.now()+W.flowing;for(;!r.flowing;){if(Date.now()>
+    o!==void 0&&i.length===0)return o;if(Date.now()>=s)return M(i);await dt(Cs,s,n)}}async function _f(r,e){let t=Date.now()+W.flowing;for(;!r.flowing;){if(Date.now()>
     t){let n=W.flowing/1e3;throw new P(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,ut.setTimeout)(20,void 0,{signal:e})}}async function wf(r,e,t){
     let{sentinels:n,servers:s}=await Te(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new P(`the switchover was refused, \
     and the master was not moved: ${M(i)}`);t.throwIfAborted();let[o=""]=D(e),a={host:K(o)?.host??o,port:oa},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),u=(0,tr.randomUUID)(),f=performance.now();await Ef(r,a,{id:u,epoch:l}).catch(h=>{throw new P(`the switchover request to the agent at ${_(a)} failed: ${T(h)}`)});
+    0)),u=(0,er.randomUUID)(),f=performance.now();await Ef(r,a,{id:u,epoch:l}).catch(h=>{throw new P(`the switchover request to the agent at ${_(a)} failed: ${T(h)}`)});
     let y=await xf(a,u,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new R(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
     "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function Ef({topology:r,password:e=""},t,n){
-    let s=JSON.stringify(n),i=(0,tr.createHash)("sha256").update(e).digest("hex"),o={[Ua]:Ba(r,s,i)},a={...t,method:"POST",path:gs,headers:o,timeout:O},l=await ct((0,pl.request)(
+    let s=JSON.stringify(n),i=(0,er.createHash)("sha256").update(e).digest("hex"),o={[Fa]:qa(r,s,i)},a={...t,method:"POST",path:Es,headers:o,timeout:O},l=await ct((0,pl.request)(
     a),s),u=await(0,yl.text)(l);if(l.statusCode!==202)throw new Error(u.trim())}async function xf(r,e,t){let n=performance.now()+4e4;for(;performance.now()<n;){await(0,ut.setTimeout)(
-    250,void 0,{signal:t});let o=(await Ha({...r,path:"/status",timeout:O}).then(La,()=>{}))?.switchovers?.find(a=>a.id===e);if(o)return o}throw new P(`the agent at\
+    250,void 0,{signal:t});let o=(await Va({...r,path:"/status",timeout:O}).then($a,()=>{}))?.switchovers?.find(a=>a.id===e);if(o)return o}throw new P(`the agent at\
      ${_(r)} reported no result within ${4e4/1e3} s. It may have been restarted`)}async function Sl(r,e,t){let n=[],s={waiting:e.waiting,checked:a=>{n.push(a),e.checked(a)}},i=Date.now()+r.readyTimeoutSeconds*1e3,o=await Rf(r,s,t);return o!==
     void 0&&await vf(r,s,t),o!==void 0&&r.services.length>0&&n.every(({verdict:a})=>a==="healthy")&&s.checked(await ft("services",()=>ia(r,i,t))),r.drill!==void 0&&
     s.checked(await Pf(r,r.drill,n,e,t)),(o&&D(o)[0])??null}async function Rf(r,e,t){let n=Date.now(),s;return e.checked(await ft("readiness",async()=>{let i=n+r.readyTimeoutSeconds*
     1e3,o=await ul(r,e.waiting,t,i);return o!==void 0?o:(s=await cl(r,e.waiting,t,n),`${Of(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)})),s}async function vf(r,e,t){
-    let n=new at(r),s=new He,i,o=AbortSignal.any([t,AbortSignal.timeout(ht)]),a={settings:r,client:n,keys:s,survey:()=>(i??=dl(r,o),i)};for(let u of Df(r))e.checked(
+    let n=new at(r),s=new He,i,o=AbortSignal.any([t,AbortSignal.timeout(mt)]),a={settings:r,client:n,keys:s,survey:()=>(i??=dl(r,o),i)};for(let u of Df(r))e.checked(
     await Tf(u,a,o));let l=await Cf(a);l!==void 0&&e.checked(l),n.close()}async function Pf(r,e,t,n,s){let i,o=u=>n.waiting(u,"drill"),a=u=>{i=u},l=await ft("drill",
-    ()=>hl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Tf(r,e,t){return ft(r.name,async()=>{let n=await X(ht,r.
-    run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new P(`the checks timed out after ${ht/1e3} s`);return n})}
+    ()=>hl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Tf(r,e,t){return ft(r.name,async()=>{let n=await X(mt,r.
+    run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new P(`the checks timed out after ${mt/1e3} s`);return n})}
     async function ft(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Af);return{name:r,milliseconds:Date.now()-t,...n}}function Af(r){return r instanceof
     R?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof Se?{verdict:"unhealthy",found:`error reply '${r.message}'`,expected:"no error",
     fix:"see the server's log for this error"}:{verdict:"unknown",found:T(r)}}async function Cf({client:r,keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;
-    let s=await ft("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>Vn(new at(t),i)),"deleted"}catch(o){throw new P(`test keys may re\
+    let s=await ft("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>Wn(new at(t),i)),"deleted"}catch(o){throw new P(`test keys may re\
     main (${T(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function Of(r){let e=D(r),t=r.servers.find(({address:n})=>n===e[0])?.
     view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas linked`}var Mf=[{name:"ping",run:ta},{name:"get-missing",
-    run:ra},{name:"set-get",run:na},{name:"del-get",run:sa},{name:"sentinels",run:Pa},{name:"sentinel-mesh",run:Ta},{name:"quorum",run:Aa},{name:"servers",run:Ca},{
-    name:"replication",run:Oa},{name:"read-only",run:Ma},{name:"no-password",run:wa},{name:"wrong-password",run:Ea},{name:"write-safety",run:Da}],If=[{name:"relay-a\
-    ddresses",run:ma},{name:"held-replies",run:ga},{name:"no-bypass",run:Sa}];function Df({tls:r,fronts:e}){return[...Mf,...e?If:[],...r?[{name:"certificates",run:va}]:
+    run:ra},{name:"set-get",run:na},{name:"del-get",run:sa},{name:"sentinels",run:Aa},{name:"sentinel-mesh",run:Ca},{name:"quorum",run:Oa},{name:"servers",run:Ma},{
+    name:"replication",run:Ia},{name:"read-only",run:Da},{name:"no-password",run:xa},{name:"wrong-password",run:Ra},{name:"write-safety",run:La}],If=[{name:"relay-a\
+    ddresses",run:Sa},{name:"held-replies",run:ba},{name:"no-bypass",run:ka}];function Df({tls:r,fronts:e}){return[...Mf,...e?If:[],...r?[{name:"certificates",run:Ta}]:
     []]}var bl={healthy:0,unhealthy:1,unknown:2},Nf={healthy:"ok",unhealthy:"FAIL",unknown:"?"};function kl(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t===
-    "unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return ar(Nf[t],e,t==="unknown"?`unknown: ${o}`:o)}function _l(r,e="readiness"){return ar("wait",e,r)}function wl(r){
+    "unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return or(Nf[t],e,t==="unknown"?`unknown: ${o}`:o)}function _l(r,e="readiness"){return or("wait",e,r)}function wl(r){
     let e=t=>r.some(n=>n.verdict===t);return e("unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var os=ds("verify"),El=new Date,as=[],xl=new AbortController,ls={waiting:(r,e)=>os({event:"waiting",message:_l(r,e)}),checked:r=>{as.push(r),os({event:"check",message:kl(
     r),check:r})}};process.once("SIGTERM",()=>xl.abort(new Error("the verification was terminated by SIGTERM")));Lf().then(r=>process.exit(r));async function Lf(){let r=null;
     try{let n=Bf();n&&(r=await Sl(n,ls,xl.signal))}catch(n){ls.checked({name:"verification",verdict:"unknown",milliseconds:0,found:T(n)})}let e=wl(as),t={report:"re\
     dis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:e,exitCode:bl[e],startedAt:El.toISOString(),milliseconds:Date.
-    now()-El.getTime(),master:r,checks:as};return os({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function Bf(){try{return Ps(process.env)}catch(r){
+    now()-El.getTime(),master:r,checks:as};return os({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function Bf(){try{return Is(process.env)}catch(r){
     if(!(r instanceof We))throw r;for(let e of r.problems)ls.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}
     // This file contains the following third-party packages.
     //

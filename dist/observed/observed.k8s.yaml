@@ -623,13 +623,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-87f5f854
-      ConfigMap/observed-agent-56c2eb56
+      ConfigMap/observed-agent-1b61e65b
+      ConfigMap/observed-agent-7b698a25
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-19f769a0
-      ConfigMap/observed-verify-792501c9
-      Job.batch/observed-verify-a9cb5aa3
+      ConfigMap/observed-verify-882c446b
+      ConfigMap/observed-verify-cc670c77
+      Job.batch/observed-verify-fdeb59a2
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1044,9 +1044,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-87f5f854
+                  name: observed-agent-1b61e65b
               - configMap:
-                  name: observed-agent-56c2eb56
+                  name: observed-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288
@@ -4529,7 +4529,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-a9cb5aa3
+  name: observed-verify-fdeb59a2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4621,9 +4621,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-19f769a0
+                  name: observed-verify-882c446b
               - configMap:
-                  name: observed-verify-792501c9
+                  name: observed-verify-cc670c77
         - name: password
           secret:
             defaultMode: 288

@@ -579,12 +579,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-87f5f854
-      ConfigMap/production-agent-56c2eb56
+      ConfigMap/production-agent-1b61e65b
+      ConfigMap/production-agent-7b698a25
       ConfigMap/production-config-f4449c74
-      ConfigMap/production-verify-19f769a0
-      ConfigMap/production-verify-792501c9
-      Job.batch/production-verify-abb04981
+      ConfigMap/production-verify-882c446b
+      ConfigMap/production-verify-cc670c77
+      Job.batch/production-verify-917bbba6
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -952,9 +952,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-87f5f854
+                  name: production-agent-1b61e65b
               - configMap:
-                  name: production-agent-56c2eb56
+                  name: production-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288
@@ -1206,7 +1206,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-abb04981
+  name: production-verify-917bbba6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1294,9 +1294,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-19f769a0
+                  name: production-verify-882c446b
               - configMap:
-                  name: production-verify-792501c9
+                  name: production-verify-cc670c77
         - name: password
           secret:
             defaultMode: 288

@@ -601,12 +601,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-87f5f854
-      ConfigMap/secure-agent-56c2eb56
+      ConfigMap/secure-agent-1b61e65b
+      ConfigMap/secure-agent-7b698a25
       ConfigMap/secure-config-2f63c968
-      ConfigMap/secure-verify-19f769a0
-      ConfigMap/secure-verify-792501c9
-      Job.batch/secure-verify-fbd1c8b4
+      ConfigMap/secure-verify-882c446b
+      ConfigMap/secure-verify-cc670c77
+      Job.batch/secure-verify-d4518395
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1057,9 +1057,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-87f5f854
+                  name: secure-agent-1b61e65b
               - configMap:
-                  name: secure-agent-56c2eb56
+                  name: secure-agent-7b698a25
         - name: auth
           secret:
             defaultMode: 288
@@ -1343,7 +1343,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-fbd1c8b4
+  name: secure-verify-d4518395
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1442,9 +1442,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-19f769a0
+                  name: secure-verify-882c446b
               - configMap:
-                  name: secure-verify-792501c9
+                  name: secure-verify-cc670c77
         - name: password
           secret:
             defaultMode: 288

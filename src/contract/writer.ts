@@ -58,7 +58,7 @@ export interface WriterRecord {
   readonly migration?: RecordedMigration;
   /** Whether a cutover has started, and has been neither committed nor aborted. */
   readonly isPending?: boolean;
-  /** The other site's data set ID, or the external Redis's replication ID. Only that data may replace this side's. */
+  /** The other site's incarnation, or the external Redis's replication ID. Only that data may replace this side's. */
   readonly follows?: string;
   /** The topology's replication ID when a cutover verified that the external Redis has all of the topology's writes. */
   readonly verifiedIn?: string;

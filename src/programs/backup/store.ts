@@ -186,13 +186,13 @@ export function withRemedy(message: string): string {
 const MAX_JSON_BYTES = 64 * 1024;
 
 /**
- * Matches the name of a backup folder: `<namespace>_<data set ID>`. The data set ID changes when a topology is
+ * Matches the name of a backup folder: `<namespace>_<incarnation>`. The incarnation changes when a topology is
  * recreated. The namespace is needed too, because a clone of the volumes in another namespace has the same ID.
  */
 const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
 
 /**
- * Identifies the topology that owns a backup folder, by its namespace and data set ID (which changes when the
+ * Identifies the topology that owns a backup folder, by its namespace and incarnation (which changes when the
  * topology is recreated).
  */
 export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;

@@ -165,7 +165,7 @@ export interface SiteReplies {
 /**
  * Combines the replies of a site's agents and servers into the site's status.
  * @param heartbeats the heartbeats in each server's data, by ordinal
- * @returns undefined unless an agent reports its phase and data set ID
+ * @returns undefined unless an agent reports its phase and incarnation
  */
 export function summarize(
   { agents, infos }: SiteReplies,

@@ -106,7 +106,7 @@ export class WriterStore {
 
   /**
    * Sends `order` to an agent. First reads the agent's status, and throws if another process has changed the record,
-   * the data set ID or the phase.
+   * the incarnation or the phase.
    *
    * The order includes the nonce from that status, and the agent refuses outdated nonces. An old mover that is still
    * running therefore cannot undo a decision of its replacement.

@@ -28,7 +28,7 @@ interface Volume {
   hasData: boolean;
 }
 
-/** One life of a pod. Its agent runs the real decisions about the phase, the writer record and the data set ID. */
+/** One life of a pod. Its agent runs the real decisions about the phase, the writer record and the incarnation. */
 export class Pod {
   readonly driver: IncarnationDriver;
   readonly address: string;

@@ -5,16 +5,16 @@ import { idle, type Step } from './orders.js';
 import { save, WATCH_PEERS } from './receiving/phase.js';
 import { otherServers, runningInfo } from './views.js';
 
-/** How long a master without a data set ID waits for the other agents to report theirs, before it creates a new ID. */
+/** How long a master without an incarnation waits for the other agents to report theirs, before it creates a new ID. */
 const PEER_TIMEOUT_MS = 5000;
 /**
- * How often a replica compares its data set ID with its master's. Comparing only after an observed reconnect is not
+ * How often a replica compares its incarnation with its master's. Comparing only after an observed reconnect is not
  * enough, because a full sync can start and finish between two polls.
  */
 const RECHECK_MS = 60_000;
 
 export interface IncarnationIdMemory {
-  /** The master whose data set ID this replica last compared with its own, and when. */
+  /** The master whose incarnation this replica last compared with its own, and when. */
   readonly checked?: { readonly master: MemberAddress; readonly at: number };
   readonly askingSince?: number;
 }

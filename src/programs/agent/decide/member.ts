@@ -269,7 +269,7 @@ function saveRecord(observed: ObservedState, before: EpochRecord, record: EpochR
     if (record.term.isWritable && runningInfo(observed)?.isOnDisk) {
       for (const fact of ['incomplete', 'outdated'] as const) orders.push({ do: 'set-fact', fact, holds: false });
     }
-    // An empty master gets a new data set ID, which keeps its backups separate from those of the lost data.
+    // An empty master gets a new incarnation, which keeps its backups separate from those of the lost data.
     const isEmpty = record.joinedWith?.position.epoch === 0 && record.promised.coordinator !== NO_COORDINATOR;
     if (incarnation && record.term.isWritable && isEmpty) {
       const { unusedId: id, record: old } = incarnation;

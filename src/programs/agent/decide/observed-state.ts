@@ -255,7 +255,7 @@ export interface ObservedState {
   readonly data: VolumeData;
   readonly sentinelState: SavedSentinelState;
   /**
-   * The topology's data set ID and the state of any data import. Undefined only in simulations without imports, in
+   * The topology's incarnation and the state of any data import. Undefined only in simulations without imports, in
    * which the topology counts as active.
    */
   readonly incarnation?: ObservedIncarnation;

@@ -136,7 +136,7 @@ export interface PollNeeds {
   /** The maximum age, in milliseconds, of the local Sentinel's CPU usage. */
   cpu?: number;
   /**
-   * The maximum age, in milliseconds, of the other members' data set IDs and import phases. These are long-polled, so
+   * The maximum age, in milliseconds, of the other members' incarnations and import phases. These are long-polled, so
    * changes arrive at once.
    */
   agents?: number;

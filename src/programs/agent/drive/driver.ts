@@ -65,8 +65,8 @@ export interface DriverProps<Query> {
   /** The state that the previous agent process saved before it exited. */
   readonly savedMemory: Partial<SavedMemory>;
   /**
-   * Stores the topology's phase and data set ID, and fetches those of the other members.
-   * @default - the topology counts as active, and has no data set ID
+   * Stores the topology's phase and incarnation, and fetches those of the other members.
+   * @default - the topology counts as active, and has no incarnation
    */
   readonly incarnation?: IncarnationHost;
   /**

@@ -26,7 +26,7 @@ export interface IncarnationHost {
    * @default false
    */
   readonly isFormerSite?: boolean;
-  /** The phase and data set ID that were stored on the volume when the agent started. */
+  /** The phase and incarnation that were stored on the volume when the agent started. */
   readonly stored?: IncarnationRecord;
   randomId(): string;
   /**
@@ -48,7 +48,7 @@ interface Watch {
 }
 
 /**
- * Tracks the data set ID and the import phase (such as `receiving` or `active`) of this pod and its peers. It also
+ * Tracks the incarnation and the import phase (such as `receiving` or `active`) of this pod and its peers. It also
  * holds the pending order from the process that imports data.
  */
 export class IncarnationDriver {
@@ -81,7 +81,7 @@ export class IncarnationDriver {
   }
 
   /**
-   * The reply to `GET /incarnation`: the data set ID, and whether this pod is importing data (`receiving`) or is
+   * The reply to `GET /incarnation`: the incarnation, and whether this pod is importing data (`receiving`) or is
    * `active`. A change is reported only once it is saved to the volume. Undefined until the volume has such a record.
    */
   get status(): IncarnationStatus | undefined {

@@ -28,7 +28,7 @@ const REQUEST_TIMEOUT_MS = 3000;
 const FAILED_SAVE_DELAY_MS = 1000;
 
 /**
- * Reads the topology's phase and data set ID from a data volume. Returns undefined if the volume has no such record.
+ * Reads the topology's phase and incarnation from a data volume. Returns undefined if the volume has no such record.
  * @throws Error if the file exists but is unreadable or invalid, because guessing the phase could lose data
  */
 export function readIncarnation(dataDir: string): IncarnationRecord | undefined {
@@ -55,7 +55,7 @@ function recordPath(dataDir: string): string {
 }
 
 /**
- * Stores the topology's phase and data set ID on the pod's volume, and fetches those of the other agents
+ * Stores the topology's phase and incarnation on the pod's volume, and fetches those of the other agents
  * over HTTP.
  */
 export class PodIncarnation implements IncarnationHost {
@@ -178,7 +178,7 @@ export function parseOrder(value: unknown): ReceiveOrder {
 }
 
 /**
- * Validates the JSON record of a topology's phase and data set ID.
+ * Validates the JSON record of a topology's phase and incarnation.
  * @throws Error that names the invalid field
  */
 function parseRecord(value: unknown): IncarnationRecord {

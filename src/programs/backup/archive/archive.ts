@@ -96,7 +96,7 @@ export class Archiver {
     if (!this.position) await this.resumeFromBucket();
     if (this.uploads.isFull) await this.uploads.drain();
     const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
-    // The data set ID changes when the topology is recreated. It is checked after the replication ID is known, so that
+    // The incarnation changes when the topology is recreated. It is checked after the replication ID is known, so that
     // the new topology's writes never end up in the old topology's folder.
     if ((await source.incarnation()) !== incarnation) this.isStopped = true;
     if (this.isStopped) return;
@@ -169,7 +169,7 @@ export interface ArchiverOptions {
   readonly namespace: string;
   readonly incarnation: string;
   readonly source: BackupSource;
-  /** The bucket folder named after the topology. It has one subfolder for each namespace and data set ID. */
+  /** The bucket folder named after the topology. It has one subfolder for each namespace and incarnation. */
   readonly root: Store;
   readonly log: Logger<BackupEvent>;
   /**

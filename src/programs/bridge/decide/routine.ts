@@ -180,7 +180,7 @@ export function following({ record }: SiteStatus, peer: SiteStatus): SiteChange 
 
 /**
  * Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data.
- * It also keeps its pair, by which its agents recognize the record if their data set IDs differ.
+ * It also keeps its pair, by which its agents recognize the record if their incarnations differ.
  */
 export function fenced({ record }: SiteStatus, peer: Pick<WriterClaim, 'record'>): SiteChange {
   return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: record.pair ?? peer.record.pair };

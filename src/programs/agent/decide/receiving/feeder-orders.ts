@@ -40,7 +40,7 @@ const NO_FEEDER = 'The head has no link to the feeder (the process that imports 
  * | Condition | Action |
  * |---|---|
  * | The order repeats a `promote` that has succeeded | Report success again |
- * | The order lacks the current data set ID or nonce (a single-use token) | Refuse |
+ * | The order lacks the current incarnation or nonce (a single-use token) | Refuse |
  * | The order is `restore` or `replace` | Apply the rules for replacing data |
  * | The phase is not `receiving`, or a peer is `active` | Refuse |
  * | This pod is not the head | Refuse |

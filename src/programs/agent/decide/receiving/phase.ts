@@ -4,14 +4,14 @@ import { event } from '../../common/events.js';
 import type { MemberAddress, ObservedIncarnation, ObservedState, PodConfig, ServerInfo } from '../observed-state.js';
 import { idle, type PollNeeds, type Step } from '../orders.js';
 
-/** An `ObservedState` in which `incarnation` (the data set ID and the state of any import) is always set. */
+/** An `ObservedState` in which `incarnation` (the incarnation and the state of any import) is always set. */
 export type ReceivingState = ObservedState & {
   readonly incarnation: ObservedIncarnation;
   /** Whether the local server is the head: the elected server that replicates from the process that imports data. */
   readonly isHead: boolean;
 };
 
-/** Requests long polling of all other members' agents, so that changes to their phase or data set ID arrive at once. */
+/** Requests long polling of all other members' agents, so that changes to their phase or incarnation arrive at once. */
 export const WATCH_PEERS: PollNeeds = { agents: 2000 };
 
 /** Returns the ordinal of the head, or undefined while the head is being elected. */
@@ -86,7 +86,7 @@ export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGA
  * | `new` | Any peer is `active` | Become `active` |
  * | `new` | No import is expected | Start normally |
  * | `new` | A peer does not reply | Wait |
- * | `new` | This pod is server 0, and has no data set ID | Propose the ID that a peer has, or a new one |
+ * | `new` | This pod is server 0, and has no incarnation | Propose the ID that a peer has, or a new one |
  * | `new` | This pod is server 0, and all peers have adopted its ID | Become `receiving`, and copy their import state |
  * | `new` or `receiving` | Server 0 has a different ID, and all peers are `new` or `receiving` | Adopt that ID, and become `receiving` |
  * | `receiving` | All peers, or one with the same ID, are `active`, or are `promoting` in the current epoch | Become `active`, or `promoting` if that is not yet a majority |

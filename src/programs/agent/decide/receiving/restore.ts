@@ -1,4 +1,4 @@
-// An in-place restore makes a running topology read-only, and gives it a new data set ID. From then on, it is an import
+// An in-place restore makes a running topology read-only, and gives it a new incarnation. From then on, it is an import
 // like any other. Each server keeps its old data until a full sync has delivered the new data.
 
 import {

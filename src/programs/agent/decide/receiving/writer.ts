@@ -34,7 +34,7 @@ export function mayChangeWriter(observed: ObservedState): boolean {
  *
  * | Condition | Action |
  * |---|---|
- * | The peer's volume is from an earlier topology (its data set ID, site pair and migration all differ) | Ignore the peer |
+ * | The peer's volume is from an earlier topology (its incarnation, site pair and migration all differ) | Ignore the peer |
  * | The peer's record is not newer than this pod's | None |
  * | The record's role is `active`, this pod is `receiving`, and the peer is not restoring | Copy the record and join the promotion |
  * | The record's role is read-only, and this pod is `active` or `promoting` | Copy the record and become `receiving` |

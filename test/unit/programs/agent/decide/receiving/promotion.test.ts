@@ -198,7 +198,7 @@ describe('an in-place restore', () => {
   const load = { source: 'backup', state: 'loading', replaces: { id: 'A', epoch: EPOCH - 1 } } as const;
   const RESTORING = { phase: 'receiving', id: 'R', load } as const;
 
-  it('of the head is joined by a server whose data set ID is outdated', () => {
+  it('of the head is joined by a server whose incarnation is outdated', () => {
     const record = { phase: 'active', id: 'older' } as const;
     expect(ordersAfter({ ordinal: 1, record, peers: [RESTORING, record] })).toContain(
       'save receiving R backup loading',

@@ -72,7 +72,7 @@ test.each<[string, Scene, string]>([
 
 test.each<[string, Scene, string | undefined]>([
   [
-    'a replica copies a demotion from its master, whose data set ID it lacks',
+    'a replica copies a demotion from its master, whose incarnation it lacks',
     { ordinal: 1, record: { phase: 'active', id: 'old' }, peers: [DEMOTED], observed: masterOf('lineage') },
     'save receiving old',
   ],
