@@ -95,7 +95,7 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
     expect(await rehearsal.healthy()).toBe(second);
     // The master's agent detects the kill immediately, and does not wait for the Sentinels' down-after.
     await untilLogged(rehearsal, 'reason=server-exited', [first]);
-    expect(timesLogged(rehearsal, first, 'reason=server-exited')).toBe(1);
+    expect(timesLogged(rehearsal, first, 'failover-completed')).toBe(1);
     await go();
 
     await Promise.all(rehearsal.servers.map((pod) => rehearsal.container(pod, 'agent').terminate(0)));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
 import { isList } from '../../../redis/outcome.js';
-import { viewOf } from '../../../redis/sentinel.js';
+import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import type { AgentContext } from '../agent-context.js';
 import { type AgentEvent, errorEvent, event } from '../common/events.js';
@@ -29,6 +29,8 @@ export class CertificateRenewal implements RenewalHost {
   private readonly driver = new RenewalDriver(this);
   private ignored?: string;
   private stamp = '';
+  /** The replicas' addresses as the nearest Sentinel lists them. They are read only during a TLS transition. */
+  private replicas: readonly string[] = [];
   private warnedAt = -Infinity;
 
   constructor(
@@ -71,8 +73,8 @@ export class CertificateRenewal implements RenewalHost {
    */
   get announcesAddresses(): boolean {
     const { plan, memberNames } = this.context;
-    const { master, replicas = [] } = this.transport.sentinels.reportedBy(plan.nearest);
-    const all = master === undefined ? replicas : [master, ...replicas];
+    const { master } = this.transport.sentinels.reportedBy(plan.nearest);
+    const all = master === undefined ? this.replicas : [master, ...this.replicas];
     return all.some((one) => isIP(one) !== 0 && isIP(memberNames.canonical(one)) === 0);
   }
 
@@ -87,7 +89,16 @@ export class CertificateRenewal implements RenewalHost {
   refresh(now: number): string {
     this.readFiles();
     this.warn(now);
+    if (this.context.settings.tls?.transition) void this.readReplicas();
     return this.tlsStore.current.id;
+  }
+
+  private async readReplicas(): Promise<void> {
+    const { plan, settings } = this.context;
+    const reply = await this.transport.sentinels
+      .link(plan.nearest)
+      ?.replyTo(['SENTINEL', 'REPLICAS', settings.masterName]);
+    this.replicas = replicaPeers(reply ?? []).map(({ host }) => host);
   }
 
   private readFiles(): void {

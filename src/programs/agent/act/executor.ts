@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { RELAY_MASTER_PORT } from '../../../contract/ports.js';
 import { blockedSentinels } from '../../../redis/client-list.js';
 import { isList, type Outcome } from '../../../redis/outcome.js';
+import { reportedAddress } from '../../../redis/sentinel.js';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
@@ -268,8 +269,7 @@ export class SentinelOrders {
     const nearest = plan.sentinels.indexOf(plan.nearest);
     for (const [ordinal, address] of plan.sentinels.entries()) {
       const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
-      const message = this.hello(address, sender, master, epoch);
-      void this.sentinels.link(address)?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
+      void this.sendHello(address, sender, master, epoch);
     }
   }
 
@@ -315,15 +315,19 @@ export class SentinelOrders {
   }
 
   /**
-   * Builds a Sentinel hello message for the recipient `to`. The message contains host names if the recipient uses host
+   * Sends a Sentinel hello message to the recipient `to`. The message contains host names if the recipient uses host
    * names, and IP addresses otherwise. The form matters because the recipient passes these addresses on to clients.
    */
-  private hello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): string {
+  private async sendHello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): Promise<void> {
     const { settings, plan, memberNames } = this.context;
-    const reported = this.sentinels.reportedBy(to).master;
-    const { masterName, redisPort, sentinelPort } = settings;
+    const { masterName, redisPort, sentinelPort, tls } = settings;
+    const link = this.sentinels.link(to);
+    // During a TLS transition, the recipient may have restarted with the other form since this agent last polled it.
+    const reply = tls?.transition && (await link?.replyTo(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]));
+    const reported = reportedAddress(reply ?? null)?.host ?? this.sentinels.reportedBy(to).master;
     const host = memberNames.like(reported, plan.sentinels[sender] as MemberAddress);
     const from = [host, sentinelPort, plan.sentinelIds[sender], epoch];
-    return [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
+    const message = [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
+    await link?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
   }
 }

@@ -164,7 +164,6 @@ export interface ReportedAddresses {
    * message.
    */
   port?: number;
-  replicas?: readonly string[];
 }
 
 export class SentinelConnections {
@@ -254,7 +253,6 @@ export class SentinelConnections {
           if (!isList(reply)) return false;
           // If a replica is listed by its former and its current address, the current entry has to win in the map.
           const peers = replicaPeers(reply).toSorted((a, b) => Number(isFormer(b.host)) - Number(isFormer(a.host)));
-          addresses.replicas = peers.map(({ host }) => host);
           seen.replicas = new Map(peers.map(({ host, flags }) => [canonical(host), flags.join(',')]));
           seen.replicasAt = askedAt;
           if (isOwn && seen.view) seen.view = { ...seen.view, hasLinkedReplica: peers.some(({ linkUp }) => linkUp) };
