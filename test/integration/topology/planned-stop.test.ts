@@ -86,11 +86,12 @@ it('waits for lagging replicas despite repeated SIGTERMs, and logs that no repli
   for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
   // The value is much larger than the socket buffers, so the replicas can receive it only while the master is running.
   const size = 32_000_000;
-  const script = "redis.call('SET', 'late', string.rep('x', ARGV[1]))";
+  // Lua's string.rep would block a busy server for long enough to cause an election.
+  const script =
+    "redis.call('SETRANGE', 'late', ARGV[1] - 1, 'x') redis.call('SET', 'late', redis.call('GET', 'late'))";
   // The request can time out on a busy machine.
   await rehearsal.view.redis(master, 'EVAL', script, '0', String(size)).catch(() => undefined);
   await rehearsal.until(async () => (await rehearsal.view.redis(master, 'STRLEN', 'late')) === size, 'not written');
-  // Count only later events. On a slow machine, creating the value blocks the server for more than 3 s.
   const consideredDown = () =>
     rehearsal.servers.map((pod) => rehearsal.log(pod, 'sentinel').split('+sdown master').length - 1);
   const before = consideredDown();
