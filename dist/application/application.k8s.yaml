@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-1b61e65b
-      ConfigMap/application-agent-7b698a25
+      ConfigMap/application-agent-fdaafedb
+      ConfigMap/application-agent-3506194e
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -916,9 +916,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-1b61e65b
+                  name: application-agent-fdaafedb
               - configMap:
-                  name: application-agent-7b698a25
+                  name: application-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

@@ -679,8 +679,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-1b61e65b
-      ConfigMap/cache-agent-7b698a25
+      ConfigMap/cache-agent-fdaafedb
+      ConfigMap/cache-agent-3506194e
       ConfigMap/cache-auth-06be6ffc
       ConfigMap/cache-config-60f32488
       ConfigMap/cache-verify-882c446b
@@ -1055,9 +1055,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-1b61e65b
+                  name: cache-agent-fdaafedb
               - configMap:
-                  name: cache-agent-7b698a25
+                  name: cache-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

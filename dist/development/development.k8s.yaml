@@ -566,8 +566,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-1b61e65b
-      ConfigMap/development-agent-7b698a25
+      ConfigMap/development-agent-fdaafedb
+      ConfigMap/development-agent-3506194e
       ConfigMap/development-config-8d852b23
       ConfigMap/development-verify-882c446b
       ConfigMap/development-verify-cc670c77
@@ -942,9 +942,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-1b61e65b
+                  name: development-agent-fdaafedb
               - configMap:
-                  name: development-agent-7b698a25
+                  name: development-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

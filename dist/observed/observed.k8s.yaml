@@ -623,8 +623,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-1b61e65b
-      ConfigMap/observed-agent-7b698a25
+      ConfigMap/observed-agent-fdaafedb
+      ConfigMap/observed-agent-3506194e
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-882c446b
@@ -1044,9 +1044,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-1b61e65b
+                  name: observed-agent-fdaafedb
               - configMap:
-                  name: observed-agent-7b698a25
+                  name: observed-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

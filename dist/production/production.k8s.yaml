@@ -579,8 +579,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-1b61e65b
-      ConfigMap/production-agent-7b698a25
+      ConfigMap/production-agent-fdaafedb
+      ConfigMap/production-agent-3506194e
       ConfigMap/production-config-f4449c74
       ConfigMap/production-verify-882c446b
       ConfigMap/production-verify-cc670c77
@@ -952,9 +952,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-1b61e65b
+                  name: production-agent-fdaafedb
               - configMap:
-                  name: production-agent-7b698a25
+                  name: production-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-agent-1b61e65b
+  name: production-agent-fdaafedb
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 6cb26acb, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program f8094db8, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -23,44 +23,44 @@ data:
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
     "use strict";var Xh=require("node:fs");var fd=require("node:timers/promises"),Bo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,fd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Or(t,e){let{delayMs:n,maxDelayMs:r=n,
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,fd.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Pr(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Bo(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var zo=require("node:timers/promises");var Sd=require("node:crypto"),vd=require("node:fs"),Ir=require("node:path");var md=require("node:crypto"),ne=require("node:fs"),se=require("node:fs/promises"),An=require("node:path"),Wo=require("node:zlib"),Pr=384;function q(t,e){let n=`${t}\
-    .new`;(0,ne.writeFileSync)(n,e,{mode:Pr}),(0,ne.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,se.open)(n,"w",Pr);try{await(0,se.writeFile)(r,
-    e),await r.sync()}finally{await r.close()}await(0,se.rename)(n,t),await le((0,An.dirname)(t))}function ct(t){return`${JSON.stringify({...t,checksum:(0,Wo.crc32)(
+    a)throw l;i?.(l,c)}await d.wait(o)}}var zo=require("node:timers/promises");var Sd=require("node:crypto"),vd=require("node:fs"),kr=require("node:path");var md=require("node:crypto"),ne=require("node:fs"),se=require("node:fs/promises"),Mn=require("node:path"),Wo=require("node:zlib"),Tr=384;function q(t,e){let n=`${t}\
+    .new`;(0,ne.writeFileSync)(n,e,{mode:Tr}),(0,ne.renameSync)(n,t)}async function Q(t,e){let n=`${t}.new`,r=await(0,se.open)(n,"w",Tr);try{await(0,se.writeFile)(r,
+    e),await r.sync()}finally{await r.close()}await(0,se.rename)(n,t),await le((0,Mn.dirname)(t))}function ct(t){return`${JSON.stringify({...t,checksum:(0,Wo.crc32)(
     JSON.stringify(t))})}
-    `}function Mn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Wo.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Uo(t,e){
-    for(let n of Vo(t))await Q(n,ct(e))}function Ho(t){let e=Vo(t).filter(r=>(0,ne.existsSync)(r)),n=e.map(r=>Mn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function hd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,An.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
+    `}function xn(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Wo.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Uo(t,e){
+    for(let n of Vo(t))await Q(n,ct(e))}function Ho(t){let e=Vo(t).filter(r=>(0,ne.existsSync)(r)),n=e.map(r=>xn(M(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
+    "no copy is intact");return n}async function hd(t){for(let e of["epoch","incarnation.json"].map(n=>(0,Mn.join)(t,n)))await(0,se.access)(e,se.constants.R_OK).catch(
     ({code:n})=>{if(n==="EACCES")throw new Error(`volume: ${e} cannot be read by uid ${process.getuid?.()} (${n})`)})}async function yd(t){let e=Ho(t);return!e||Vo(
-    t).every(n=>M(n)===ct(e))?!1:(await Uo(t,e),!0)}function Vo(t){return[t,`${t}.copy`]}async function Le(t,e){e?await(await(0,se.open)(t,"a",Pr)).close():await(0,se.rm)(
-    t,{force:!0}),await le((0,An.dirname)(t))}async function le(t){let e=await(0,se.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,ne.readFileSync)(
-    t,"utf8")}catch{return}}function ee(t){(0,ne.rmSync)(t,{force:!0})}function Rt(t,e){(0,ne.writeFileSync)(t,e,{mode:Pr})}function Tr(t,e){let n=`${t}.${(0,md.randomUUID)()}`;
-    Rt(n,e);try{return(0,ne.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{ee(n)}}function xn(t){let e=(0,ne.statSync)(t,{throwIfNoEntry:!1});
+    t).every(n=>M(n)===ct(e))?!1:(await Uo(t,e),!0)}function Vo(t){return[t,`${t}.copy`]}async function Le(t,e){e?await(await(0,se.open)(t,"a",Tr)).close():await(0,se.rm)(
+    t,{force:!0}),await le((0,Mn.dirname)(t))}async function le(t){let e=await(0,se.open)(t,"r");try{await e.sync()}finally{await e.close()}}function M(t){try{return(0,ne.readFileSync)(
+    t,"utf8")}catch{return}}function ee(t){(0,ne.rmSync)(t,{force:!0})}function At(t,e){(0,ne.writeFileSync)(t,e,{mode:Tr})}function Ir(t,e){let n=`${t}.${(0,md.randomUUID)()}`;
+    At(n,e);try{return(0,ne.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{ee(n)}}function On(t){let e=(0,ne.statSync)(t,{throwIfNoEntry:!1});
     return e?`${e.ino}:${e.mtimeMs}`:"-"}function Se(t){let e;try{e=(0,vd.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var wd="the Secret's password is missing. \
     Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",ue=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Ir.join)(e,r),o=M(s);if(o)return new t(s,gd(o));
-    if(n.value!==void 0)return Tr(s,Go([n.value])),new t(s,gd(M(s)??Go([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,kr.join)(e,r),o=M(s);if(o)return new t(s,gd(o));
+    if(n.value!==void 0)return Ir(s,Go([n.value])),new t(s,gd(M(s)??Go([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
     q(this.path,Go([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Go([t,e=""]){return`${t}
     ${e}
     `}function gd(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function Ke(t){return(0,Sd.createHash)("sha256").update(t).digest("hex")}var Yt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
-    path=(0,Ir.join)(e,"user-passwords"),this.stored=ny(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
-    users.map(r=>{let{value:s,missing:o,fault:i}=Se((0,Ir.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.
+    `);return[e,n===""?void 0:n]}function Ke(t){return(0,Sd.createHash)("sha256").update(t).digest("hex")}var Kt=class{constructor(e,n,r){this.dir=n;this.users=r;this.
+    path=(0,kr.join)(e,"user-passwords"),this.stored=ny(M(this.path))}dir;users;path;stored;hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.
+    users.map(r=>{let{value:s,missing:o,fault:i}=Se((0,kr.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.
     hashesOf(r),d=Ke(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(q(this.path,JSON.stringify(
     e)),this.stored=e),n}};function ny(t){try{return JSON.parse(t??"{}")}catch{return{}}}var bd={};function g(t,e=bd,n=""){return{name:t,fields:e,text:n}}function Ed({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
     ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function B(t){return g("error",bd,t)}function Rd(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var ry=3e4,sy=32,oy=Rd("agent",process.stderr);function pe(t){oy({event:t.name,...t.fields,message:Ed(t)})}var kr=class{constructor(e,n=pe){this.now=e;this.emit=
+    `)}}var ry=3e4,sy=32,oy=Rd("agent",process.stderr);function pe(t){oy({event:t.name,...t.fields,message:Ed(t)})}var _r=class{constructor(e,n=pe){this.now=e;this.emit=
     n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
     since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<ry)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>sy&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var At=require("node:crypto"),oe=require("node:fs"),Ko=require("node:net"),Xe=require("node:path"),Nd=require("node:tls");var iy="/etc/redis-sentinel/auth",eM=`${iy}/password`,ay="/etc/redis-sentinel/sentinel-auth",tM=`${ay}/password`;var qo="/etc/redis-sentinel/program",nM=`${qo}/backup.cjs`,rM=`${qo}/mover.cjs`,sM=`${qo}/bridge.cjs`;var Ad="/data",Md="/run/redis-sentinel";var xd="certificate",dy="/run/redis-sentinel-exporter",oM=`${dy}/passwords.json`;var Od=require("node:fs"),Pd=require("node:net"),Td=require("node:path");function ze(t){return t.replace(/\.$/,"")}function _r(t){try{let[e=[],n=[]]=(0,Od.readFileSync)(
+    size>sy&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Mt=require("node:crypto"),oe=require("node:fs"),Ko=require("node:net"),Xe=require("node:path"),Nd=require("node:tls");var iy="/etc/redis-sentinel/auth",eM=`${iy}/password`,ay="/etc/redis-sentinel/sentinel-auth",tM=`${ay}/password`;var qo="/etc/redis-sentinel/program",nM=`${qo}/backup.cjs`,rM=`${qo}/mover.cjs`,sM=`${qo}/bridge.cjs`;var Ad="/data",Md="/run/redis-sentinel";var xd="certificate",dy="/run/redis-sentinel-exporter",oM=`${dy}/passwords.json`;var Od=require("node:fs"),Pd=require("node:net"),Td=require("node:path");function ze(t){return t.replace(/\.$/,"")}function Nr(t){try{let[e=[],n=[]]=(0,Od.readFileSync)(
     Yo(t),"utf8").split(`
     `).map(s=>s.split(" ").filter(o=>(0,Pd.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Yo({runDir:t}){return(0,Td.join)(t,"located")}function Nr(t,e){let n=(r,s)=>r.map((o,i)=>[ze(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var K={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var cy=/^tls\.([0-9a-f]{16})$/,Kt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    function Yo({runDir:t}){return(0,Td.join)(t,"located")}function Cr(t,e){let n=(r,s)=>r.map((o,i)=>[ze(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    sentinels,e.sentinels)])}var K={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var cy=/^tls\.([0-9a-f]{16})$/,zt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
     let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
     e:r,i=(0,Ko.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
@@ -68,47 +68,47 @@ data:
     .new`;(0,oe.rmSync)(a,{recursive:!0,force:!0}),(0,oe.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,oe.writeFileSync)((0,Xe.join)(
     a,K[d]),c,{mode:384});try{(0,oe.renameSync)(a,i)}catch(d){if((0,oe.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return q(
     (0,Xe.join)(this.settings.runDir,xd),(0,Xe.basename)(i)),o}removeAllExcept(...e){for(let n of(0,oe.readdirSync)(this.settings.runDir)){let[,r]=cy.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,oe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Xe.join)(this.settings.runDir,`tls.${e}`)}};function Cr(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function Lr(t,e){return ut(t)?{servers:t.servers.map(ze),sentinels:t.sentinels.map(ze)}:e}function lt(t,{clients:e}){return{host:Dr(t),asClient:e!==
-    "none",now:Date.now()}}function Dr({hasServer:t,servers:e,sentinels:n,ordinal:r}){return ze((t?e:n)[r])}function ut({tls:t}){return t!==void 0&&t.transition?.stage!==
+    void 0&&!e.includes(r)&&(0,oe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Xe.join)(this.settings.runDir,`tls.${e}`)}};function Lr(t){return/\/tls\.([0-9a-f]{16})\//.
+    exec(t)?.[1]}function Dr(t,e){return ut(t)?{servers:t.servers.map(ze),sentinels:t.sentinels.map(ze)}:e}function lt(t,{clients:e}){return{host:Fr(t),asClient:e!==
+    "none",now:Date.now()}}function Fr({hasServer:t,servers:e,sentinels:n,ordinal:r}){return ze((t?e:n)[r])}function ut({tls:t}){return t!==void 0&&t.transition?.stage!==
     "accept"}var ly="Create the Secret, or add the missing key to it",uy="1.3.6.1.5.5.7.3.1",py="1.3.6.1.5.5.7.3.2";function pt(t,e){let n={};for(let[i,a]of Object.
     entries(K))try{n[i]=(0,oe.readFileSync)((0,Xe.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Xe.join)(t,a)} cannot be read (${c}). M\
     ake it readable for the pod's group`}:{missing:!0,fault:`${(0,Xe.join)(t,a)} is missing. ${ly}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:fy({cert:r,key:s,
     ca:o},e)}}catch(i){return{fault:i.message}}}function fy(t,{host:e,asClient:n,now:r}){let s=Id(t.cert,K.cert),o=Id(t.ca,K.ca),[i]=s;if(!i.checkPrivateKey(my(t.key)))
     throw new Error(`${K.key} does not match the certificate in ${K.cert}. Use the key that the certificate was issued for`);let a=hy(s,o);for(let c of a)yy(c,r);gy(
-    i,e),Sy(i,n);let d=(0,At.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    i,e),Sy(i,n);let d=(0,Mt.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
     parse(c)))}}function Id(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
-    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new At.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function my(t){if(t.includes("ENCRYPTED"))throw new Error(`${K.key} has a passphrase. Store the key unencrypted`);try{return(0,At.createPrivateKey)(
+    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new Mt.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
+     damaged`)}})}function my(t){if(t.includes("ENCRYPTED"))throw new Error(`${K.key} has a passphrase. Store the key unencrypted`);try{return(0,Mt.createPrivateKey)(
     t)}catch{throw new Error(`${K.key} contains no PEM private key`)}}function hy(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>kd(d,o));
     if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&kd(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
     `no CA in ${K.ca} has signed the certificate in ${K.cert}, whose issuer is ${Dd(r)}. Add the root CA to ${K.ca}, and append any intermediate CAs to the certific\
     ate`)}function kd(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function yy({validFrom:t,validTo:e,subject:n},r){let s=`the certificat\
     e ${Dd(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${_d(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${_d(t)}. Wait\
-    , or correct the node's clock`)}function Cd({cert:t},e){return Ld(new At.X509Certificate(t),e)}function Ld(t,e){return((0,Ko.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    , or correct the node's clock`)}function Cd({cert:t},e){return Ld(new Mt.X509Certificate(t),e)}function Ld(t,e){return((0,Ko.isIP)(e)===0?t.checkHost(e):t.checkIP(
     e))!==void 0}function gy(t,e){if(Ld(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
     not include this pod's host name ${e}. Its names are ${r}`)}function Sy({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(uy))throw new Error("the \
     certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(py))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
     function _d(t){return new Date(t).toISOString().replace(".000Z","Z")}function Dd(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function Fr({tls:t,bind:e,local:n}){return t?.transition?n:e}function $r({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function On(t,e,n){
-    if(!e)return(l,u)=>({host:l,port:u});let r=Nr(t,n),s=e.resolver(Dr(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=ut(t)?s:i,
+    `).join(", ")}'`}function $r({tls:t,bind:e,local:n}){return t?.transition?n:e}function jr({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Pn(t,e,n){
+    if(!e)return(l,u)=>({host:l,port:u});let r=Cr(t,n),s=e.resolver(Fr(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=ut(t)?s:i,
     {local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var Fd=500;async function $d(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Xo(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function Xo(t,e,n,r){
     if(e===void 0)return ue.none();for(;;){let s=Se(e),o=ue.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",wd):r.set("agent",`password: ${s.fault}`,
     "error"),await(0,zo.setTimeout)(Fd)}}async function jd(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=pt(n.dir,lt(t,n));if(o)
-    return t.exporter!==void 0&&ut(t)&&!Cd(o,s)&&pe(B(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Kt({tls:n,runDir:r,
-    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,zo.setTimeout)(Fd)}}var Gm=require("node:crypto"),xo=require("node:fs"),za=require("node:path");var Bd={downAfter:zt("DOWN_AFTER_MS",1,100),failoverTimeout:zt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:vy("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:zt("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:zt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
-    maxLag:zt("MAX_LAG",1e3),strict:jr("FENCE"),holdsReplies:jr("HOLDS_REPLIES"),syncsWrites:jr("SYNCS_WRITES"),detectNodeLoss:jr("DETECT_NODE_LOSS"),grace:zt("GRAC\
-    E",1e3,1)};function zt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function jr(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function vy(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Wd=Object.keys(Bd);function Ud(t){return Object.fromEntries(Wd.map(e=>[e,Bd[e].read(t)]))}function Hd(t){return Object.fromEntries(Wd.map(e=>[e,t[e]]))}function Xt({detectNodeLoss:t,
-    holdsReplies:e}){return t&&!e}function Ae(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Qt(t){
+    return t.exporter!==void 0&&ut(t)&&!Cd(o,s)&&pe(B(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new zt({tls:n,runDir:r,
+    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,zo.setTimeout)(Fd)}}var Gm=require("node:crypto"),xo=require("node:fs"),za=require("node:path");var Bd={downAfter:Xt("DOWN_AFTER_MS",1,100),failoverTimeout:Xt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:vy("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Xt("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Xt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
+    maxLag:Xt("MAX_LAG",1e3),strict:Br("FENCE"),holdsReplies:Br("HOLDS_REPLIES"),syncsWrites:Br("SYNCS_WRITES"),detectNodeLoss:Br("DETECT_NODE_LOSS"),grace:Xt("GRAC\
+    E",1e3,1)};function Xt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function Br(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
+    oneOf(t,["yes","no"])==="yes"}}function vy(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Wd=Object.keys(Bd);function Ud(t){return Object.fromEntries(Wd.map(e=>[e,Bd[e].read(t)]))}function Hd(t){return Object.fromEntries(Wd.map(e=>[e,t[e]]))}function Qt({detectNodeLoss:t,
+    holdsReplies:e}){return t&&!e}function Ae(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Jt(t){
     let e=Ae(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repl\
     ica":"master",loading:e.get("loading")==="1",offset:fe(e,r?"slave_repl_offset":"master_repl_offset",0),priority:fe(e,"slave_priority",-1),master:e.get("master_h\
     ost")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?Qo(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Qo(e,"master_link_down_since_s\
     econds"):0,replicas:wy(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",
     streamOffset:o?fe(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?fe(e,"repl_backlog_first_byte_offset",0):void 0,changes:fe(
-    e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function Br(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
+    e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function Wr(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
     reduce((e,[,n])=>e+Number(n),0)}function wy(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Jo(r);e.push({host:s.get("ip")??"",port:fe(s,"\
     port",0),state:s.get("state")??"",offset:fe(s,"offset",0),lagMs:Qo(s,"lag")})}return e}function Jo(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function fe(t,e,n){
     let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Qo(t,e){let n=fe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Zo(t){let e=new Map;for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Vd(t){
@@ -132,7 +132,7 @@ data:
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Me(t){return t.kind!=="silent"?t.message:t.message??`n\
     o reply within ${Math.round(t.afterMs)} ms`}var ei={replyBytes:67108864,lineBytes:65536,depth:16},ie=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},sc=32,xy=64*1024,Oy={"+":t=>t,"-":t=>({
     error:t}),":":Iy,"(":t=>t,",":ky,"#":t=>t==="t"?1:0,_:()=>null},Py=["$","!","="],Ty={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},oc=13,ic=10,Wr=class{constructor(e,n=ei,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},oc=13,ic=10,Ur=class{constructor(e,n=ei,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     ic,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ie(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
     0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==oc)throw new ie("a line does not end in CR LF");let d=String.
@@ -150,11 +150,11 @@ data:
     this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>xy&&(this.buffer=Buffer.allocUnsafe(
     1024))}};function Iy(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ie(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function ky(t){
     return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function ac(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ie(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Pn=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Tn=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};function ti(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
     r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var dc=["subscribe","psubscribe","ssubscribe"],_y=["message","pmessage","smessage"],Ny=["CLIENT","REPLY","SKIP"],Cy=1e3,Ly=1e4,ft=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Wr((r,s)=>this.receive(
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Ur((r,s)=>this.receive(
     r,s),n.limits,n.encoding),this.socket=tc(e,r=>this.take(r)),this.socket.on("error",r=>this.end(nc(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
@@ -163,12 +163,12 @@ data:
     resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Ly)){let i=performance.now()-s.sentAt;
     return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(Ny,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Cy}=this.endpoint,r=Zd(this.endpoint);this.connectTimer=new Pn(n,()=>{this.readyAt===
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Cy}=this.endpoint,r=Zd(this.endpoint);this.connectTimer=new Tn(n,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&ec(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
     let s=performance.now(),o=dc.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>ni(i,{kind:"silent",
-    afterMs:performance.now()-s});i.timer=new Pn(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    afterMs:performance.now()-s});i.timer=new Tn(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Dy)?e.map(Yd).join(""):qd(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof ie))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
     ended)return;let r=J(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&dc.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
@@ -178,32 +178,32 @@ data:
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))ni(n,e);this.settleReady(e),this.
     settleClosed(e)}}};async function De(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=ft.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
     close(),i}function Dy(t){return t.every(e=>typeof e=="string")}function ni(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Fy(t){
-    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:rc(t.error),message:t.error}}function Fe(t){let e=mt(t),n=r=>Number(e.get(r)??-1);return{master:ri(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
-    replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply")}}function Ur(t){
-    return J(t)?t.map(e=>ri(mt(e))):[]}function Jt(t){return(J(t)?t.map(mt):[]).map(n=>({...ri(n),priority:Number(n.get("slave-priority")??-1),linkUp:n.get("master-\
-    link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Hr(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<
-    65536?{host:t[0],port:e}:void 0}function mt(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ri(t){return{id:t.get("runid")??"",host:t.
+    return typeof t!="object"||t===null||J(t)?{kind:"reply",reply:t}:{kind:rc(t.error),message:t.error}}function Fe(t){let e=ht(t),n=r=>Number(e.get(r)??-1);return{master:ri(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply")}}function Hr(t){
+    return J(t)?t.map(e=>ri(ht(e))):[]}function mt(t){return(J(t)?t.map(ht):[]).map(n=>({...ri(n),priority:Number(n.get("slave-priority")??-1),linkUp:n.get("master-\
+    link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Zt(t){if(!J(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<
+    65536?{host:t[0],port:e}:void 0}function ht(t){let e=new Map;if(J(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function ri(t){return{id:t.get("runid")??"",host:t.
     get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function cc(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function lc(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=$y(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,u=d!==
     void 0&&n-d>=1e4||c&&(s?.isOutdated||s?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
     memory:{outdatedSince:d,restartedAt:a}}}function $y({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
-    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var uc=require("node:dns/promises"),Qe=require("node:fs"),Vr=require("node:net"),ht=require("node:path"),si=require("node:timers/promises");var jy="hosts",By=500;async function pc(t){let{settings:e,resolve:n=mc,everyMs:r=By}=t,s=_r(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var uc=require("node:dns/promises"),Qe=require("node:fs"),Vr=require("node:net"),yt=require("node:path"),si=require("node:timers/promises");var jy="hosts",By=500;async function pc(t){let{settings:e,resolve:n=mc,everyMs:r=By}=t,s=Nr(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,si.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
     ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return fc(e,
     l),l}function fc(t,{servers:e,sentinels:n}){q(Yo(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function mc(t){return(0,Vr.isIP)(t)!==0?t:(await(0,uc.lookup)(t)).address}function hc(t,e){let n=[...Nr(t,e)].filter(([s])=>(0,Vr.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,ht.join)(t.runDir,jy);(0,Qe.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Qe.rmdirSync)(r),(0,Qe.writeFileSync)(r,`${["127.0.0.1 lo\
+    `)}async function mc(t){return(0,Vr.isIP)(t)!==0?t:(await(0,uc.lookup)(t)).address}function hc(t,e){let n=[...Cr(t,e)].filter(([s])=>(0,Vr.isIP)(s)===0).map(([s,
+    o])=>`${o} ${s}`),r=(0,yt.join)(t.runDir,jy);(0,Qe.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Qe.rmdirSync)(r),(0,Qe.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var Wy=5e3,oi="former-addresses.json",ii="sentinel.outdated";function Gr(t){return JSON.parse(M((0,ht.join)(t,oi))??"{}")}function yc(t){return(0,Qe.existsSync)(
-    (0,ht.join)(t,oi))}function gc(t){return(0,Qe.existsSync)((0,ht.join)(t,ii))}function Sc(t){ee((0,ht.join)(t,ii))}async function vc(t,e){let{settings:n,resolve:r=mc,
+    `,{mode:420})}var Wy=5e3,oi="former-addresses.json",ii="sentinel.outdated";function Gr(t){return JSON.parse(M((0,yt.join)(t,oi))??"{}")}function yc(t){return(0,Qe.existsSync)(
+    (0,yt.join)(t,oi))}function gc(t){return(0,Qe.existsSync)((0,yt.join)(t,ii))}function Sc(t){ee((0,yt.join)(t,ii))}async function vc(t,e){let{settings:n,resolve:r=mc,
     everyMs:s=Wy}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Gr(n.runDir)),c;for(;;){
     await(0,si.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=cc({current:a,resolved:l,former:d,now:performance.
     now()},c);if(c=u.pending,!!u.adopt)return Uy(n,a,u.adopt),u.adopt}}function Uy(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Gr(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,ht.join)(r,oi),JSON.stringify(Object.fromEntries(a))),Rt((0,ht.join)(r,ii),"");let d=c=>c.
+    entries(Gr(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,yt.join)(r,oi),JSON.stringify(Object.fromEntries(a))),At((0,yt.join)(r,ii),"");let d=c=>c.
     map(l=>s[l]);fc(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var wc={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function bc(t,e,n,r={}){let s=new Map,o=new Map;
     for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){let l=ze(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(
     ([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(ze(d))??a);return{isFormer:a=>i.has(a),canonical:a=>s.get(ze(a))??a,like:(a,d)=>a!==void 0&&(0,Vr.isIP)(a)===0?
@@ -218,9 +218,9 @@ data:
     void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.
     map(r).includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;
     if(!n.hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await s?.replyTo(["SENTINEL","MASTER",e.masterName]),i=await s?.replyTo(["SENTINEL","R\
-    EPLICAS",e.masterName]);if(o===void 0||i===void 0)return;let{host:a}=Fe(o).master;return{master:r.canonical(a),isOutdated:gc(e.runDir)||r.isFormer(a),listsFormerReplica:Jt(
+    EPLICAS",e.masterName]);if(o===void 0||i===void 0)return;let{host:a}=Fe(o).master;return{master:r.canonical(a),isOutdated:gc(e.runDir)||r.isFormer(a),listsFormerReplica:mt(
     i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?
-    Qt(n):void 0}};var Pi=require("node:net"),Cl=require("node:path");function Ec(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    Jt(n):void 0}};var Pi=require("node:net"),Cl=require("node:path");function Ec(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
     rs that generated the manifests.`)}var Yr=1,ai="in use";function Rc(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
     function Kr(t){return Ec(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Yr)}var Mc=5e3,Ac=1e4,Vy=3e4,Gy=6e4;function xc(){return{polledAt:Number.NEGATIVE_INFINITY}}function Oc(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
     announcesAddresses)return{memory:e,orders:[],why:ai};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let o={
@@ -247,11 +247,11 @@ data:
     let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=ft.open({...s(e,n),user:r.
     user,password:a,connectTimeoutMs:Yy},{setup:typeof o=="function"?o():o,limits:ve,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
     c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),
-    c}end(e){this.session===e&&(this.session=void 0)}},Tn=class{link;constructor(e,n){this.link=new me({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&
+    c}end(e){this.session===e&&(this.session=void 0)}},In=class{link;constructor(e,n){this.link=new me({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&
     n.onLost()}})}get connectedSince(){return this.link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(
     zy(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function zy(t,e){
     switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BU\
-    SY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var _l=require("node:path");var Mt="redis-sentinel:agent:mark",Tc="agent:confirm",In="agent:lease";var _n=require("node:fs"),qc=require("node:http"),pi=require("node:path");var Ic=require("node:crypto"),xt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],kc="backup";function xe(t,e){return(0,Ic.createHmac)(
+    SY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:return t.kind}}var _l=require("node:path");var xt="redis-sentinel:agent:mark",Tc="agent:confirm",kn="agent:lease";var Nn=require("node:fs"),qc=require("node:http"),pi=require("node:path");var Ic=require("node:crypto"),Ot=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],kc="backup";function xe(t,e){return(0,Ic.createHmac)(
     "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var _c="cdk8s-redis-sentinel:";var Cc=require("node:events"),Qr=require("node:http");function Nc(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
     n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var Xy=128,Xr=5e3,Qy=15e3,Jy=8192,Zy=/^(::ffff:)?127\.|^::1$/;async function Lc(t){let e={maxHeaderSize:Jy,connectionsCheckingInterval:2*Xr},n=(0,Qr.createServer)(
     e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await eg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&tg(s,a)});return Nc(n,Xy,r=>r.
@@ -262,9 +262,9 @@ data:
     body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
     `)}function Jr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Dc(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Zr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function kn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    function Zr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function _n(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
     new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}async function ng(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function Fc(t){return ng(await kn((0,Qr.request)(t)))}var $c=require("node:crypto");var ci=1;function jc(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    s)}return Buffer.concat(n).toString()}async function Fc(t){return ng(await _n((0,Qr.request)(t)))}var $c=require("node:crypto");var ci=1;function jc(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
     `bind ${r}`,...Hc("redis",s,l),`dir ${he(o)}`,`pidfile ${he(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser\
      ${c.user}`],...c.password===void 0?[]:[`masterauth ${he(c.password)}`],"replica-priority 0",`replicaof ${a} ${ci}`].join(`
     `)}
@@ -290,60 +290,60 @@ data:
     this.userLines(e).map(s=>[s,...r].join(" ")):[...Uc(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
     let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${zc(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
     e)){let o=ui(r)?void 0:this.hashesOf(r,s);o&&n.push(Vc(r,o))}return n}userPasswordCommand(e){return Vc(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.
-    test(n))return;if(ui(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=xt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Ke(
-    o?xe(i,e):i))}templates(e){return Kc((0,_n.readFileSync)((0,pi.join)(this.settings.configDir,Yc[e]),"utf8"))}};function je({configDir:t}){let e=(0,_n.readFileSync)(
-    (0,pi.join)(t,Yc.server),"utf8");return Kc(e).flatMap(({name:n})=>ui(n)?n:[])}function ui(t){return t!=="default"&&!xt.includes(t)}function Kc(t){return t.split(
+    test(n))return;if(ui(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Ot.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Ke(
+    o?xe(i,e):i))}templates(e){return Kc((0,Nn.readFileSync)((0,pi.join)(this.settings.configDir,Yc[e]),"utf8"))}};function je({configDir:t}){let e=(0,Nn.readFileSync)(
+    (0,pi.join)(t,Yc.server),"utf8");return Kc(e).flatMap(({name:n})=>ui(n)?n:[])}function ui(t){return t!=="default"&&!Ot.includes(t)}function Kc(t){return t.split(
     `
     `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function zc(t){return t.length===0?"off":["on",
     ...t.map(e=>`#${e}`)].join(" ")}function Vc(t,e){return["ACL","SETUSER",t,"resetpass",...zc(e).split(" ")]}var Gc=1e3,sg=1e3,og="/-/reload";function Xc({exporter:t},e){
-    t&&!(0,_n.existsSync)(t.passwordsFile)&&Qc(t.passwordsFile,"{}",e)}var ns=class{constructor(e,n,r,s){this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.
+    t&&!(0,Nn.existsSync)(t.passwordsFile)&&Qc(t.passwordsFile,"{}",e)}var ns=class{constructor(e,n,r,s){this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.
     log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.
     fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Gc&&(this.triedAt=e,s&&Qc(n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=
     !0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Gc:1/0}fileContent(){let{local:e,redisPort:n,sentinelPort:r}=this.settings,s=ut(this.
     settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(o).flatMap(([a,d])=>{let{user:c,password:l}=j(this.settings,
     "exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(Object.fromEntries(i))}async reload(e){if(this.isReloading)
-    return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:og,timeout:sg,agent:!1},s=await kn((0,qc.request)(r)).catch(()=>{});s?.resume(),
+    return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:og,timeout:sg,agent:!1},s=await _n((0,qc.request)(r)).catch(()=>{});s?.resume(),
     this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Qc(t,e,n){try{return q(t,e),!0}catch{return n(B(`volume: ${t} cannot\
-     be written, so the exporter keeps using the previous passwords`)),!1}}function h(t,e,n=ig){return{memory:t,orders:[],needs:n,why:e}}var ig={};function Nn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
+     be written, so the exporter keeps using the previous passwords`)),!1}}function h(t,e,n=ig){return{memory:t,orders:[],needs:n,why:e}}var ig={};function Cn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
     master===e&&!n.isOutdated,d=n.isOutdated||!n.isSynced||o==="shortened",c={maxEpoch:r,file:s,mayHaveLostWrites:d,repair:o,estimate:i};return n.isUnreadable?{...c,
     epoch:0,isUnreadable:!0,mayHaveLostWrites:d||a}:a&&(o!=="shortened"||s?.epoch===t.epoch)?{...c,epoch:t.epoch,wasMaster:!0}:{...c,epoch:s?Math.min(s.epoch,r):1}}
-    function rs({replicationId:t,streamOffset:e}){return e===void 0?"":t}function Cn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
+    function rs({replicationId:t,streamOffset:e}){return e===void 0?"":t}function Ln(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.
     epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?void 0:
     i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{
     ...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?
-    i:a.position}var Jc={proposed:[]};function N(t){return Math.floor(t/2)+1}function Oe(t,e){return t.filter(n=>n<e).length>=N(e)}function Zt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    i:a.position}var Jc={proposed:[]};function N(t){return Math.floor(t/2)+1}function Oe(t,e){return t.filter(n=>n<e).length>=N(e)}function en(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function Ln(t){let{settled:e,proposed:n}=Zt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function mi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    return{settled:n,proposed:r}}function Dn(t){let{settled:e,proposed:n}=en(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function mi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
     !t.mayHaveLostWrites?!ag(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Zc(t.file,e.file)}function Zc(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Dn(t,e)>=0&&(n||!e.hasGap)}function ag({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    e.epoch&&t.offset===e.offset;return Fn(t,e)>=0&&(n||!e.hasGap)}function ag({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
     offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function el(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
     t}function tl(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&mi(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
     Zc(r,o.file))}function ss(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
-    t.file!==void 0&&Dn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Dn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Pe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Fn(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function hi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function nl({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Zt([t.membership,{proposed:n}])}}function $n({record:t,ballot:e}){return Fn(t.promised,e)}function rl({
+    t.file!==void 0&&Fn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Fn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Pe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function $n(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function hi(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function nl({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:en([t.membership,{proposed:n}])}}function jn({record:t,ballot:e}){return $n(t.promised,e)}function rl({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function yi(t,e){return e.filter(n=>n.position!==void 0&&Fn(
-    n.ballot,t))}function sl(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Ln(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function yi(t,e){return e.filter(n=>n.position!==void 0&&$n(
+    n.ballot,t))}function sl(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=Dn(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
     d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&tl(t.position,s))return!0;let i=d=>r?d:el(d),a=e.filter(({position:d})=>mi(
-    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>Oe(a,d))}function Ot({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function ol(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Ot(t)||!ss(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>Oe(a,d))}function Pt({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
+    function ol(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Pt(t)||!ss(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
     isWritable:l,coordinator:u}=i,p=o.term.lineage??Si(d)??u,f=a.isForced||dg(t,a)?c:o.term.forcedIn,m={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??
     0,lineage:p,forcedIn:f},y=il(t,e,m);return y&&a.isForced?{...y,membership:{settled:{size:s,epoch:c},proposed:[]}}:y}function dg({ordinal:t,record:e,ballot:n,peers:r},{
     position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===
-    0||o!==t&&!a}function Pt({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
-    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function gi(t,e){let n=Pt(t);return n&&n.master!==t.ordinal?il(t,e,n):void 0}function il(t,{
-    run:e,info:n,position:r},s){if(!$n(t)||n.role!=="replica")return;let o=Zt([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:rs(
+    0||o!==t&&!a}function Tt({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.
+    ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function gi(t,e){let n=Tt(t);return n&&n.master!==t.ordinal?il(t,e,n):void 0}function il(t,{
+    run:e,info:n,position:r},s){if(!jn(t)||n.role!=="replica")return;let o=en([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:rs(
     n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}function al({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.
     term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&Oe([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:
-    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:Zt([n.membership,{settled:a,proposed:[]}])}}function dl(t,e,n){let r=Math.
-    max(e,...Ln(ul(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function cl(t,e){let n=ul(t),r=Math.
+    r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:en([n.membership,{settled:a,proposed:[]}])}}function dl(t,e,n){let r=Math.
+    max(e,...Dn(ul(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function cl(t,e){let n=ul(t),r=Math.
     max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=hi({...Pe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{
-    ...Pe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Si(n)},membership:Zt([{proposed:i},...n.map(({membership:a})=>a)])}}function jn({term:t},e){
-    return e===void 0||t.lineage===void 0||t.lineage===e}function ll({term:t},e){let n=e.find(s=>s.isLeading&&!jn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
-    lineage===n.term.lineage).map(({ordinal:s})=>s);return Oe(r,n.size)}function ul(t){let e=Si(t);return t.filter(n=>jn(n,e))}function Si(t){let e=({term:r})=>t.filter(
+    ...Pe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Si(n)},membership:en([{proposed:i},...n.map(({membership:a})=>a)])}}function Bn({term:t},e){
+    return e===void 0||t.lineage===void 0||t.lineage===e}function ll({term:t},e){let n=e.find(s=>s.isLeading&&!Bn(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.
+    lineage===n.term.lineage).map(({ordinal:s})=>s);return Oe(r,n.size)}function ul(t){let e=Si(t);return t.filter(n=>Bn(n,e))}function Si(t){let e=({term:r})=>t.filter(
     s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.
-    term.lineage}var Tt=1e3,os=Tt/2,cg=2.5*Tt,Bn="See the runbook 'Manual promotion'";function ye({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())jn(r,e?.term.
-    lineage)&&n.push(r);return n}function X({agents:t,epochRecord:e,now:n},r,s=cg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return jn(o.report,e?.
+    term.lineage}var It=1e3,os=It/2,cg=2.5*It,Wn="See the runbook 'Manual promotion'";function ye({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Bn(r,e?.term.
+    lineage)&&n.push(r);return n}function X({agents:t,epochRecord:e,now:n},r,s=cg){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Bn(o.report,e?.
     term.lineage)?o.report:void 0}function Z(t){return[...t.agents.keys()].flatMap(e=>X(t,e)??[])}function W({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??
     e.get(n)?.report.address}function is(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:ye(t).find(r=>r.address===e)?.ordinal}function Te(t){let e=t.at(-1);
     return t.length===1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!==
@@ -351,11 +351,11 @@ data:
     s&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch!==s||i&&p.failoverInProgress||(a??=p.master,d||=p.master!==
     a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:L(u,e);p?.epoch===s&&p.master===a&&c++}return{
     answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function L(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function as(t,e){for(let n of t.sentinels.values())
-    if(L(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var ug=2e3;function Wn(t){return t.linkUp&&
+    if(L(n,e)?.elected)return!0;return!1}function O(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var ug=2e3;function Un(t){return t.linkUp&&
     t.heardMs<ug}function ae(t,e,n=lg){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Be(t){return t?.contact==="denied"||
-    t?.contact==="untrusted"||t?.contact==="busy"}function C(t){return t.servers.get(t.plan.me)}function It({role:t,master:e},n){return t==="replica"&&e===n}function We(t){
+    t?.contact==="untrusted"||t?.contact==="busy"}function C(t){return t.servers.get(t.plan.me)}function kt({role:t,master:e},n){return t==="replica"&&e===n}function We(t){
     return C(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?O(C(t),t.server.since):void 0}function pl(t){return C(t)?.contact===
-    "refused"}function Ie(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function en({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
+    "refused"}function Ie(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function tn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
     contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${N(t.sentinels.length)} are required`+r("d\
     enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
     nnections to")}var fl=6e4,pg=400,fg=1e3,mg=1e4,hg=13e3,yg=500;function ml({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-fg,Math.floor(r/2))}function ds({now:t,
@@ -365,8 +365,8 @@ data:
     c.downAfter===f&&d.viewAt>=y,S=!v&&(!m||i-y>=yg);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:y},orders:S?[{do:"set-down-after",ms:f}]:[],
     needs:{nearest:200},why:`setting down-after to ${f} ms`,log:u}}function gg(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<mg?"busy":"unre\
     sponsive",c=n?d:X(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=g("busy",{downAfterMs:fl,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var yl={epoch:0,offset:0,bytes:1},Un={epoch:0,offset:0,bytes:0};function yt({data:t}){return t.there&&t.fault===void 0}function vi({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function Hn(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=vi(t);if(!yt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    void 0?{}:c!=="running"?{log:[g("busy-timeout")]}:s<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var yl={epoch:0,offset:0,bytes:1},Hn={epoch:0,offset:0,bytes:0};function gt({data:t}){return t.there&&t.fault===void 0}function vi({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function Vn(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=vi(t);if(!gt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,repair:r,isUnreadable:s}}function gl({offset:t}){return t>1}function Je(t){
     let e=b(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var cs=6e4,Sg=500,vg=5e3,wi=50,wg=20;function wl(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
      server is not listening");let a=bg(t,n,r);if(a!==void 0)return Sl(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==
@@ -384,87 +384,88 @@ data:
     y loop",d)}let c=Math.min(vl,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is \
     in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ei=1e3;var El=1e3,Rl=1e3;function Al(t,e){if(e<El)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<El&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ml(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Wn(t)&&Wn(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Rl==s.lagMs<=Rl;return n.
+    e.rewriting&&(t.role==="master"||Un(t)&&Un(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Rl==s.lagMs<=Rl;return n.
     address===s.address&&n.online===s.online&&o})}function xl(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
-    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ol=require("node:fs"),Ue=require("node:fs/promises"),kt=require("node:path"),we="appendonlydir",Ze="appendonly.aof.manifest",Pl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
-    Ag=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function ls(t){let e=await(0,Ue.readFile)((0,kt.join)(t,Ze),"utf8").catch(()=>"");if(!e.endsWith(
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ol=require("node:fs"),Ue=require("node:fs/promises"),_t=require("node:path"),we="appendonlydir",Ze="appendonly.aof.manifest",Pl=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,
+    Ag=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;async function ls(t){let e=await(0,Ue.readFile)((0,_t.join)(t,Ze),"utf8").catch(()=>"");if(!e.endsWith(
     `
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=Ag.exec(s);if(!o)return;let i=(0,kt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function us({base:t,increments:e}){
-    let n=(r,s)=>`file ${r} seq ${tn(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function tn(t){return Number(Pl.exec(t??"")?.[1])}async function Tl(t){let e=(await(0,Ue.readdir)(
-    t)).filter(c=>Pl.test(c));e.sort((c,l)=>tn(c)-tn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
+    `)){let o=Ag.exec(s);if(!o)return;let i=(0,_t.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function us({base:t,increments:e}){
+    let n=(r,s)=>`file ${r} seq ${nn(r)} type ${s}
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function nn(t){return Number(Pl.exec(t??"")?.[1])}async function Tl(t){let e=(await(0,Ue.readdir)(
+    t)).filter(c=>Pl.test(c));e.sort((c,l)=>nn(c)-nn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
     1?r.slice(-1):r},o=await ls(t);if(!o)return{...s,fault:`${Ze} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.includes(c));if(i)return{
-    ...s,fault:`${i} is missing, although ${Ze} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Ue.stat)((0,kt.join)(
-    t,a))).size>0?{...s,fault:`${Ze} does not list ${a}`}:o}async function Il(t){return(await ls((0,kt.join)(t,"redis",we)))?.base??""}async function _t(t,e,n){let r=await(0,Ue.open)(
+    ...s,fault:`${i} is missing, although ${Ze} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await(0,Ue.stat)((0,_t.join)(
+    t,a))).size>0?{...s,fault:`${Ze} does not list ${a}`}:o}async function Il(t){return(await ls((0,_t.join)(t,"redis",we)))?.base??""}async function Nt(t,e,n){let r=await(0,Ue.open)(
     t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Ri=2**18;async function*He(t,{start:e,
     end:n}){let r=await(0,Ue.open)(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Ri,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-o),
     o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function ps(t){for(let{size:e}=await(0,Ue.stat)(
-    t);e>0;e-=Ri){let n=Math.max(0,e-Ri),r=await _t(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function kl(t){try{return(0,Ol.readdirSync)(
-    (0,kt.join)(t,"redis",we)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var fs=class{constructor(e){this.context=e;this.servers=new Ai(e),this.sentinels=new Mi(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    t);e>0;e-=Ri){let n=Math.max(0,e-Ri),r=await Nt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function kl(t){try{return(0,Ol.readdirSync)(
+    (0,_t.join)(t,"redis",we)).some(e=>/^temp-.*\.incr$/.test(e))}catch{return!0}}var fs=class{constructor(e){this.context=e;this.servers=new Ai(e),this.sentinels=new Mi(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
     e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return xg(
     n,s,i?o:void 0)}confirmQuery(e){return Pg(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}},Mg=100,Ai=class{constructor(e){this.context=
-    e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Tn(ke(this.context,o,n),r);return n!=="confirm"&&this.links.
+    e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new In(ke(this.context,o,n),r);return n!=="confirm"&&this.links.
     set(e,i.link),i}link(e){return this.links.get(e)}};function ke({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","S\
     ETNAME",`agent-${o}`]],a=fi(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function xg(t,{canonical:e},n){return{info:{commands:()=>[
-    ["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Qt(r):void 0;if(!o)return!1;let i=o.replicas.map(c=>({...c,address:e(
-    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Og(String(r),n),keys:Br(String(r))}},d=Ml(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Og(t,{
+    ["INFO","replication","persistence",...n?["keyspace"]:[]]],take:(r,s)=>{let o=typeof r=="string"?Jt(r):void 0;if(!o)return!1;let i=o.replicas.map(c=>({...c,address:e(
+    c.address)})),a={...o,master:e(o.master),replicas:i,...n&&{...Og(String(r),n),keys:Wr(String(r))}},d=Ml(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Og(t,{
     persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&kl(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Pg({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Tc,"?"],commands:()=>[
     ["WAIT",String(t),String(Mg)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Mi=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){
     let{settings:r,tlsStore:s}=this.context,o=this.isOwn(e),i={...Oi(this.context,o?r.local:e),setup:s&&o?()=>Tg(r.dataDir):void 0,onReady:o?()=>this.setDebug():void 0},
-    a=new Tn(i,n);return this.links.set(e,a.link),a}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),
+    a=new In(i,n);return this.links.set(e,a.link),a}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),
     n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,
     {canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],
     take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:v,heardMs:S,downAfterMs:E}=Fe(u);if(m.host==="")return!1;let w=R=>m.flags.includes(R),P=l;if(l=w("fail\
-    over_in_progress"),l&&!P)return"again";s.master=Hr(f??null)?.host??m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w(
+    over_in_progress"),l&&!P)return"again";s.master=Zt(f??null)?.host??m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:w(
     "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:m.id!=="",isForced:w(
     "force_failover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},$=xl(G,n.view);return n.view=G,n.viewAt=p,$?"same":!0}},replicas:{commands:()=>[
-    ["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=Jt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return s.replicas=f.map(({host:m})=>m),
-    n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&
-    {cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.
-    links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(B(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
-    let n=Ae(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
-    i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<bi?"same":!0}};function xi(t){let e=M((0,_l.join)(t,"sentinel","sentinel.conf"))??"";return Cr(/^tls-cert-file .*$/m.exec(
-    e)?.[0]??"")}function Nl(t){let e=t.split(`
+    ["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!J(u))return!1;let f=mt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,
+    flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},...r&&{cpu:{commands:()=>[["INFO","\
+    cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(
+    ["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(B(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){let n=Ae(typeof e=="s\
+    tring"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;
+    return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.
+    cpu!==void 0&&this.cpu.percent<bi?"same":!0}};function xi(t){let e=M((0,_l.join)(t,"sentinel","sentinel.conf"))??"";return Lr(/^tls-cert-file .*$/m.exec(e)?.[0]??
+    "")}function Nl(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
     `))?.[1]}function Tg(t){let e=xi(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}function Oi({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){
     let o=fi(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var Ig=1e3,ms=864e5,kg=14*ms,hs=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
-    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new zr(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
-    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/ms*10)/10,...this.ignored!==void 0&&
-    {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
-    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,Pi.isIP)(
-    i)!==0&&(0,Pi.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
-    current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
-    let{value:o,fault:i}=pt(s.dir,lt(n,s));if(!o){i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
-    return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(B(`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>kg||e-this.warnedAt<ms)return;this.warnedAt=
-    e;let s=Number((r/ms).toFixed(1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n}=this.
-    context,r=Object.entries(li(this.tlsStore.config.dir)).flat(),s=await this.transport.servers.link(e.me)?.request(["CONFIG","SET",...r]);s?.kind==="error"&&n(B(`\
-    the server rejected the new certificate: ${s.message}`))}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.nearest):-1,
-    o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:xi(r.dataDir);e(
-    i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,r=n&&await n.
-    request(["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&J(r.reply)?Cr(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,endpointOf:r}=this.
-    context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await De(s,["PING"],Ig,ve)).kind!=="untrusted"}async askSentinel(e){let n=this.transport.
-    sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([n.request(["SENTINEL","MASTER",this.context.settings.masterName]),n.request(
-    ["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=Fe(
-    r.reply).master,a=Nl(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
-    tls?.dir??"";return Object.values(K).map(n=>xn((0,Cl.join)(e,n))).join(" ")}};var _i=require("node:fs/promises"),Lt=require("node:path");function Dl(t,e){let n=Ll(t),r=Ll(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Fl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new zr(this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.
+    driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/ms*10)/10,...this.ignored!==
+    void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
+    let{plan:e,memberNames:n}=this.context,{master:r}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?this.replicas:[r,...this.replicas]).some(o=>(0,Pi.isIP)(
+    o)!==0&&(0,Pi.isIP)(n.canonical(o))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.context.
+    settings.tls?.transition&&this.readReplicas(),this.tlsStore.current.id}async readReplicas(){let{plan:e,settings:n}=this.context,r=await this.transport.sentinels.
+    link(e.nearest)?.replyTo(["SENTINEL","REPLICAS",n.masterName]);this.replicas=mt(r??[]).map(({host:s})=>s)}readFiles(){let e=this.readStamp();if(e===this.stamp&&
+    this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=pt(s.dir,lt(n,s));if(!o){i!==this.ignored&&
+    r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{
+    this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(B(`certificate: ${a.message}`))}}warn(e){
+    let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>kg||e-this.warnedAt<ms)return;this.warnedAt=e;let s=Number((r/ms).toFixed(1));this.context.log(g("cer\
+    tificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n}=this.context,r=Object.entries(li(this.tlsStore.config.
+    dir)).flat(),s=await this.transport.servers.link(e.me)?.request(["CONFIG","SET",...r]);s?.kind==="error"&&n(B(`the server rejected the new certificate: ${s.message}`))}askCertificates(e){
+    let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),
+    o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:xi(r.dataDir);e(i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.
+    context,n=e.hasServer?this.transport.servers.link(e.me):void 0,r=n&&await n.request(["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&J(r.reply)?Lr(String(
+    r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await De(
+    s,["PING"],Ig,ve)).kind!=="untrusted"}async askSentinel(e){let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.
+    all([n.request(["SENTINEL","MASTER",this.context.settings.masterName]),n.request(["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};
+    if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=Fe(r.reply).master,a=Nl(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==
+    ""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.tls?.dir??"";return Object.values(K).map(n=>On((0,Cl.join)(e,n))).join(" ")}};var _i=require("node:fs/promises"),Dt=require("node:path");function Dl(t,e){let n=Ll(t),r=Ll(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Fl(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
     function Ll(t){return t.split("-",1).join().split(".").map(Number)}var _g={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
     function Ng(t){return _g[t]}function Cg(t,e,n){let r=Ng(t);return!r||r.engine===e&&Dl(n,r.version)}function $l(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>Cg(i,e,n));return r.filter(s).join(`
-    `)}var Nt=require("node:path"),Lg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,Nt.join)(t,Lg[e])}
-    function Vn(t){return(0,Nt.join)(t,"redis.repaired")}function Ct(t){return(0,Nt.join)(t,"redis.snapshots")}function Gn(t){return(0,Nt.join)(t,"redis.restart")}function ys(t){
-    return(0,Nt.join)(t,"sentinel","addresses")}function gs(t){return(0,Nt.join)(t,"redis.pid")}var Ul=require("node:path");var jl="relay.json",Bl="/drain",Wl="/heartbeat";var Dg=1e3,Ss=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    `)}var Ct=require("node:path"),Lg={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function Ve(t,e){return(0,Ct.join)(t,Lg[e])}
+    function Gn(t){return(0,Ct.join)(t,"redis.repaired")}function Lt(t){return(0,Ct.join)(t,"redis.snapshots")}function qn(t){return(0,Ct.join)(t,"redis.restart")}function ys(t){
+    return(0,Ct.join)(t,"sentinel","addresses")}function gs(t){return(0,Ct.join)(t,"redis.pid")}var Ul=require("node:path");var jl="relay.json",Bl="/drain",Wl="/heartbeat";var Dg=1e3,Ss=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,Ul.join)(this.context.settings.runDir,jl);try{return q(r,n),this.written=n,1/0}catch(s){return this.context.log(B(`volume: \
     cannot write ${r}: ${s.message}`)),this.retryAt=e+Dg,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...j(e,"gatewa\
     y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Hl(t){return t.podIps?[...new Set([
-    t.local,...t.podIps])].join(" "):Fr(t)}function Vl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    t.local,...t.podIps])].join(" "):$r(t)}function Vl({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
     void 0?["-client|capa"]:[]]}var ql=require("node:crypto"),ki=require("node:path");var Ii="agent:local",Fg="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",$g=["+ping","+psync","+sync","+replconf"],Yl="local-password",jg=3e3,
     Gl=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Kl(t){let e=(0,ql.randomBytes)(24).toString("hex");return q((0,ki.join)(t,Yl),e),`user ${Ii} on #${Ke(
     e)} ${Fg}`}function Ti(t){return`replica:epoch-${t}`}var vs=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new me(
@@ -478,26 +479,26 @@ data:
     o=s.length>0?s.map(i=>`#${Ke(i)}`):["nopass"];return["ACL","SETUSER",Ti(e),"on","resetpass",...o,...$g]}send(e,n){let r=[["CLIENT","KILL","USER",Ii,"SKIPME","ye\
     s"],...e];this.link.runAll(r,jg).then(s=>n(s?"done":"failed"))}};var ws=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,_i.readFile)((0,Lt.join)(s.configDir,"redis.conf"),"utf8"),u=gs(s.runDir);ee(u);let p=jc({common:[$l(l,s.engine,Fl(r.version)??""),...c].join(`
-    `),busyReplyMs:ml(o),bind:Hl(s),port:s.redisPort,dir:(0,Lt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?Dr(s):o.me,authLines:[...a.lines("server",i,Vl(s)),Kl(s.runDir)],
-    login:j(s,"replication",i.used),tls:d?.config});q((0,Lt.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
+    n),l=await(0,_i.readFile)((0,Dt.join)(s.configDir,"redis.conf"),"utf8"),u=gs(s.runDir);ee(u);let p=jc({common:[$l(l,s.engine,Fl(r.version)??""),...c].join(`
+    `),busyReplyMs:ml(o),bind:Hl(s),port:s.redisPort,dir:(0,Dt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?Fr(s):o.me,authLines:[...a.lines("server",i,Vl(s)),Kl(s.runDir)],
+    login:j(s,"replication",i.used),tls:d?.config});q((0,Dt.join)(s.runDir,"redis.conf"),p),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&
     this.sentinel.order("kill",e)}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
-    accounts:d,tlsStore:c}=this.context,l=(0,Lt.join)(s.dataDir,"sentinel"),u=Bc({common:await(0,_i.readFile)((0,Lt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fr(
+    accounts:d,tlsStore:c}=this.context,l=(0,Dt.join)(s.dataDir,"sentinel"),u=Bc({common:await(0,_i.readFile)((0,Dt.join)(s.configDir,"sentinel.conf"),"utf8"),bind:$r(
     s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
-    authLines:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,...n});await Promise.all([Q((0,Lt.join)(l,
+    authLines:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,...n});await Promise.all([Q((0,Dt.join)(l,
     "sentinel.conf"),u),Q(ys(s.dataDir),Bg(o.servers))]),Sc(s.runDir),this.sentinel.order("start",r.token)}};function Bg(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Su=require("node:net"),Fi=require("node:path");var zl=6380,Xl=6381;function nn(t){return t.split(`
+    `).join("")}var Su=require("node:net"),Fi=require("node:path");var zl=6380,Xl=6381;function rn(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Ci(n("\
     addr")),field:n}})}function Ci(t){return t.replace(/:\d+$|[[\]]/g,"")}function Ql({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
     idle")),isSubscriber:e("flags").includes("P")}}function bs(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
     idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function Jl(t){
-    return nn(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var Zl=require("node:http");var Wg=1e3;function eu(t){let e=AbortSignal.timeout(Wg);return new Promise(n=>{(0,Zl.request)({...t,path:Bl,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    return rn(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}var Zl=require("node:http");var Wg=1e3;function eu(t){let e=AbortSignal.timeout(Wg);return new Promise(n=>{(0,Zl.request)({...t,path:Bl,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}var su=require("node:fs/promises");var Es=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${Mt.length}\r
-    ${Mt}\r
+    $${xt.length}\r
+    ${xt}\r
     `),Ug=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,ou=Buffer.from(`*2\r
     $6\r
     SELECT\r
@@ -510,37 +511,37 @@ data:
     `),Vg=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),tu=Buffer.from("#TS:"),qn=Buffer.from(`\r
+    `),tu=Buffer.from("#TS:"),Yn=Buffer.from(`\r
     `),[Gg,qg,nu,Yg]=[42,36,48,57],ru=32,Kg=15,Li=2**20,Di=256,iu=Buffer.concat([ou,Buffer.from(`$1\r
     0\r
-    `),Rs]);function au({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",Mt,r],["DEL",Mt],["EXEC"]]}async function rn(t,e,n){
+    `),Rs]);function au({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",xt,r],["DEL",xt],["EXEC"]]}async function sn(t,e,n){
     let{start:r}=e,s=Buffer.alloc(0);for await(let o of He(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(-n.length),r+=i.length-s.
-    length}}var sn=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
-    return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await rn(
-    e,{start:n,end:r},Es);for(;s!==void 0&&!this.markAt(await _t(e,s,Di),0);)s=await rn(e,{start:s+1,end:r},Es);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
+    length}}var on=class{constructor(e){this.id=e}id;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){
+    return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}skip(e){this.bytes+=e,this.mark&&={...this.mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await sn(
+    e,{start:n,end:r},Es);for(;s!==void 0&&!this.markAt(await Nt(e,s,Di),0);)s=await sn(e,{start:s+1,end:r},Es);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=
     this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await(0,su.open)(
     e,"r");try{let i=Buffer.alloc(Li),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.read(i,0,Math.min(Li,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(
     0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{await o.close()}}scanChunk(e,n){let r=e.length<Li?e.length:
     e.length-Di,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===
-    0;s&&this.startCommand(e,n,r);let o=s&&Dt(e,n,tu);if(!o&&e[n]!==(s?Gg:qg))return this.stopAt(n);let i=n+(o?tu.length:1),a=i,d=0;for(let c=e[a]??0;c>=nu&&c<=Yg;c=
-    e[++a]??0)d=10*d+c-nu;return a===i||a-i>Kg||!Dt(e,a,qn)?this.stopAt(a):(a+=qn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
-    !0,a+d))}endValue(e,n,r){return Dt(e,n,qn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+qn.length),n+qn.length):this.stopAt(n)}stopAt(e){
-    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Dt(e,n,ou)||zg(e,n,Vg)?this.
-    command="local":Dt(e,n,Rs)?this.command="multi":this.command=Dt(e,n,Hg)?"exec":"write"}markAt(e,n){if(!Dt(e,n,Es))return;let r=Ug.exec(e.toString("latin1",n+Es.
+    0;s&&this.startCommand(e,n,r);let o=s&&Ft(e,n,tu);if(!o&&e[n]!==(s?Gg:qg))return this.stopAt(n);let i=n+(o?tu.length:1),a=i,d=0;for(let c=e[a]??0;c>=nu&&c<=Yg;c=
+    e[++a]??0)d=10*d+c-nu;return a===i||a-i>Kg||!Ft(e,a,Yn)?this.stopAt(a):(a+=Yn.length,s?(o?this.commit(r+a):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=
+    !0,a+d))}endValue(e,n,r){return Ft(e,n,Yn)?(this.isAfterValue=!1,--this.argumentsLeft===0&&this.endCommand(r+n+Yn.length),n+Yn.length):this.stopAt(n)}stopAt(e){
+    return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,n);s?(this.nextMark=s,this.command="mark"):Ft(e,n,ou)||zg(e,n,Vg)?this.
+    command="local":Ft(e,n,Rs)?this.command="multi":this.command=Ft(e,n,Hg)?"exec":"write"}markAt(e,n){if(!Ft(e,n,Es))return;let r=Ug.exec(e.toString("latin1",n+Es.
     length,n+Di));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&
     (this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),this.commit(e)}commit(e){this.isInTransaction||(this.mark=this.
-    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Dt(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function zg(t,e,n){for(let r=0;r<
+    nextMark,this.bytes=this.nextBytes,this.end=e)}};function Ft(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function zg(t,e,n){for(let r=0;r<
     n.length;r++)if(((t[e+r]??0)|ru)!==((n[r]??0)|ru))return!1;return!0}var uu=999,du=2500,As=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
     n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
-    e,o,["PUBLISH",In,this.context.plan.me]),cu(e,n),lu(e,uu,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    e,o,["PUBLISH",kn,this.context.plan.me]),cu(e,n),lu(e,uu,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
     r.connectedSince===void 0?r.abort():this.allowWrites(r,()=>this.term?this.spare.push(r):r.abort())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.connectedSince!==
     void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));cu(s,e+du),this.allowWrites(s),this.release={link:s,at:r+e+du}}takeSpare(){for(let e=this.
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
     let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new me(ke(this.context,this.context.settings.
     local,"lease"))}allowWrites(e,n,r){lu(e,this.context.plan.minReplicas,n,r)}};function cu(t,e){t.ask(["WAIT",String(uu),String(e)],()=>{})}function lu(t,e,n,r){let s=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var fu=require("node:fs"),tt=require("node:fs/promises"),et=require("node:path");var Ms=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Vn(this.dataDir);e==="outdated"&&!n&&(0,fu.existsSync)(r)&&await Le(r,!1);
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var fu=require("node:fs"),tt=require("node:fs/promises"),et=require("node:path");var Ms=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=Gn(this.dataDir);e==="outdated"&&!n&&(0,fu.existsSync)(r)&&await Le(r,!1);
     let s=n&&e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ve(this.dataDir,e);s?await Q(o,await Il(this.dataDir)):await Le(o,n),this.cached.set(e,n)}},mu="\
     dump.rdb",pu="appendonlydir";async function hu(t,e){let n=(0,et.join)(t,"redis");await(0,tt.link)((0,et.join)(n,mu),(0,et.join)(n,e)),await le(n)}async function yu(t,e){
     let n=(0,et.join)(t,"redis"),r=await(0,tt.readdir)(n),s=r.includes(pu)?(0,et.join)(n,pu):n,o=s===n?r.filter(d=>d===mu):await(0,tt.readdir)(s);if(o.length===0)return;
@@ -551,7 +552,7 @@ data:
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),"set-fact":({fact:e,holds:n})=>this.
     enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>ee((0,Fi.join)(this.context.settings.runDir,"promote"))),"release-\
-    hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>Rt((0,Fi.join)(this.context.settings.
+    hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>At((0,Fi.join)(this.context.settings.
     runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(Xg)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET",
     "replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,n=>this.finish(e.number,n)),
     "read-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
@@ -574,16 +575,17 @@ data:
     ()=>r.destroy()),r.once("connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Zg.includes(s)?"done":"refused"))}var gu=2e3,tS=0,nS="none",Os=class{constructor(e,n,r,s){
     this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){this.askForLeader(e,this.agentId,n)}readVotes(e){this.
     askForLeader(tS,nS,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.sentinels.entries()){let a=o===s?(s+1)%r.sentinels.
-    length:s,d=this.hello(i,a,e,n);this.sentinels.link(i)?.request(["PUBLISH","__sentinel__:hello",d],gu)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["S\
-    ENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.
-    context,o=d=>j(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.
-    sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,
-    c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,gu),[,
-    m,y]=f&&J(f)?f:[];if(m==="*"&&u===zl)return l(s.redisPort);let v=this.seen.get(a);v&&typeof m=="string"&&(v.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.
-    sentinels.reportedBy(a).port||s.redisPort)}}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,{masterName:c,
-    redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var cp=require("node:fs"),$s=require("node:fs/promises"),Wt=require("node:path");var nt=require("node:fs"),Ts=require("node:path");var Yn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ts.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.
+    sentinels.link(r.nearest)?.request(s)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>j(e,"sentinel",d).password??"",i=["SE\
+    NTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){
+    let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINE\
+    L","IS-MASTER-DOWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,gu),[,m,y]=f&&J(f)?f:[];if(m==="*"&&u===zl)return l(s.redisPort);
+    let v=this.seen.get(a);v&&typeof m=="string"&&(v.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){
+    let{settings:o,plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo([
+    "SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=Zt(f??null)?.host??this.sentinels.reportedBy(e).master,S=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(
+    m,r),c,s].join(",");await p?.request(["PUBLISH","__sentinel__:hello",S],gu)}};var cp=require("node:fs"),$s=require("node:fs/promises"),Ut=require("node:path");var nt=require("node:fs"),Ts=require("node:path");var Kn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ts.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${xn(`${this.pathPrefix}.waiting`)} ${xn(`${this.pathPrefix}\
+    exec(M(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${On(`${this.pathPrefix}.waiting`)} ${On(`${this.pathPrefix}\
     .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=vu(`${this.pathPrefix}.waiting`),this.running=vu(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,nt.openSync)(`${this.pathPrefix}.orders`,nt.constants.
     O_RDWR|nt.constants.O_NONBLOCK);try{(0,nt.writeSync)(r,`${e} ${n}
@@ -592,27 +594,27 @@ data:
     this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function vu(t){let[e,n=""]=(M(t)??"").split(`
     `);return e?{token:e,version:n}:void 0}var rS=50,sS=2**30,Ps=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){
     return this.memoryLimit>sS&&this.isMaster()?this.timer??=setInterval(()=>this.check(),rS).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.
-    redis.runningToken;try{e!==void 0&&this.redis.order("check",e)}catch{}}};var Zn=require("node:fs"),an=require("node:fs/promises"),rt=require("node:path");var $i=require("node:fs"),Ft=require("node:fs/promises"),Kn=require("node:path"),ji=require("node:timers/promises"),bu=require("node:zlib");var oS=Buffer.from(`\r
-    $`);async function Eu(t,e,n){let r=Ru(t),s=new sn(n),o=[],i;for(let c of e){let l=await iS(s,t,c,r[c]),u=l.end>0?o.find(wu):void 0;u&&(i??=`${u.name} is truncat\
+    redis.runningToken;try{e!==void 0&&this.redis.order("check",e)}catch{}}};var er=require("node:fs"),dn=require("node:fs/promises"),rt=require("node:path");var $i=require("node:fs"),$t=require("node:fs/promises"),zn=require("node:path"),ji=require("node:timers/promises"),bu=require("node:zlib");var oS=Buffer.from(`\r
+    $`);async function Eu(t,e,n){let r=Ru(t),s=new on(n),o=[],i;for(let c of e){let l=await iS(s,t,c,r[c]),u=l.end>0?o.find(wu):void 0;u&&(i??=`${u.name} is truncat\
     ed, although ${c} has later writes`),l.hasGap&&(i??=`${c} is corrupt after byte ${l.readable[0]?.end} of ${l.size}`),l.isAltered&&(i??=`${c} does not match its \
     checksum`),o.push(l)}let d=o.some(({lostBytes:c})=>c>0)?"shortened":o.some(wu)?"torn":void 0;return{files:o,position:s.position,fault:i,repair:d}}function wu({end:t,
-    size:e,lostBytes:n}){return t<e||n>0}async function iS(t,e,n,r={size:0,crc:0}){let s=(0,Kn.join)(e,n),{size:o}=await(0,Ft.stat)(s),i=await ps(s),a=[],d=!1,c=0,l=i;
+    size:e,lostBytes:n}){return t<e||n>0}async function iS(t,e,n,r={size:0,crc:0}){let s=(0,zn.join)(e,n),{size:o}=await(0,$t.stat)(s),i=await ps(s),a=[],d=!1,c=0,l=i;
     for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});
-    let v={start:y.invalidAt??i,end:i};m===void 0&&await rn(s,v,oS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Au(s,{start:0,end:r.size})===r.crc,
-    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var zn="checksums.json",aS=100,
-    dS=6e4,cS=1e3;function Ru(t){return Mn(M((0,Kn.join)(t,zn)))??{}}async function Au(t,e,n=0){let r=n;for await(let s of He(t,e))r=(0,bu.crc32)(s,r);return r}async function Mu(t,e){
+    let v={start:y.invalidAt??i,end:i};m===void 0&&await sn(s,v,oS)===void 0?l=v.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Au(s,{start:0,end:r.size})===r.crc,
+    p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Xn="checksums.json",aS=100,
+    dS=6e4,cS=1e3;function Ru(t){return xn(M((0,zn.join)(t,Xn)))??{}}async function Au(t,e,n=0){let r=n;for await(let s of He(t,e))r=(0,bu.crc32)(s,r);return r}async function Mu(t,e){
     let n=Ru(t);for(;!e.aborted;){let r=uS(t,e);n=await lS(t,n).catch(()=>n),await Promise.all([r,(0,ji.setTimeout)(aS,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function lS(t,e){
-    let n={},r=!1;for(let o of(await ls(t))?.increments??[]){let i=(0,Kn.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await(0,Ft.stat)(i);r||=d>a.size,n[o]=d>a.size?{
-    size:d,crc:await Au(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,Ft.open)((0,Kn.join)(t,zn),$i.constants.O_WRONLY|$i.constants.O_CREAT,432);try{
+    let n={},r=!1;for(let o of(await ls(t))?.increments??[]){let i=(0,zn.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await(0,$t.stat)(i);r||=d>a.size,n[o]=d>a.size?{
+    size:d,crc:await Au(i,{start:a.size,end:d},a.crc)}:a}if(!r)return e;let s=await(0,$t.open)((0,zn.join)(t,Xn),$i.constants.O_WRONLY|$i.constants.O_CREAT,432);try{
     await s.writeFile(ct(n).padEnd((await s.stat()).size))}finally{await s.close()}return n}async function uS(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(
-    r,dS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,Ft.watch)(t,{signal:o,persistent:!1}))if(i!==zn)break}catch{await(0,ji.setTimeout)(
+    r,dS).unref();e.addEventListener("abort",r);let{signal:o}=n;try{for await(let{filename:i}of(0,$t.watch)(t,{signal:o,persistent:!1}))if(i!==Xn)break}catch{await(0,ji.setTimeout)(
     cS,void 0,{signal:o,ref:!1}).catch(()=>{})}clearTimeout(s),e.removeEventListener("abort",r)}var A={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
     stream4:26,stream5:27},xu=[A.stream5,A.stream4,A.stream3,A.stream2,A.stream],Y={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Xn=9,_e=8,Is=40,on=class extends Error{};function Bi(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(_e)]}var D=class extends Error{};var Qn=class extends Error{constructor(n,r){super(n);this.key=r}key},Ou={fork:11,valkey:80},$O={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Qn=9,_e=8,Is=40,an=class extends Error{};function Bi(){return[Buffer.from("REDIS0009"),Buffer.of(Y.end),Buffer.alloc(_e)]}var D=class extends Error{};var Jn=class extends Error{constructor(n,r){super(n);this.key=r}key},Ou={fork:11,valkey:80},jO={redis:[{since:"8.8",rdbVersion:14,newestType:A.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:A.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:A.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
     newestType:A.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:A.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Ou.valkey,newestType:A.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:Ou.fork,newestType:A.stream3,hasFieldTtls:!1}]},jO={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var pS={[-1]:1,[-2]:2,[-3]:4},Pu=-4,Jn=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:Ou.fork,newestType:A.stream3,hasFieldTtls:!1}]},BO={rdbVersion:9,newestType:A.stream,hasFieldTtls:!1};var pS={[-1]:1,[-2]:2,[-3]:4},Pu=-4,Zn=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -626,97 +628,97 @@ data:
     192)return-1-(e&63);throw new D(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
     1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Pu)return yield*this.skip(e>=0?e:Tu(e));let n=yield*this.length();yield*this.
     length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Pu){let r=yield*this.length(),s=yield*this.length();return mS(
-    yield*this.take(r),s)}let n=Tu(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Iu(t,e){let n=new Jn;n.feed(t);let r=e(n).next();if(!r.
+    yield*this.take(r),s)}let n=Tu(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Iu(t,e){let n=new Zn;n.feed(t);let r=e(n).next();if(!r.
     done)throw new D("a value is truncated");return r.value}function Tu(t){let e=pS[t];if(e===void 0)throw new D(`unknown string encoding ${-1-t}`);return e}var fS=88;
     function mS(t,e){if(e<0||e>fS*t.length)throw new D("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new D("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new D("a compressed string has an invalid length");return n}var VO=64*
-    1024;function Wi(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Xn))?.[1]);if(!(e>0))throw new D("the file is not an RDB file");return e}function*ku(t,e){
-    for(Wi(yield*t.take(Xn));(yield*t.byte())===Y.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Ui=512;function Hi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=hS(t),[s,o,i]=["redi\
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new D("a compressed string has an invalid length");return n}var GO=64*
+    1024;function Wi(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Qn))?.[1]);if(!(e>0))throw new D("the file is not an RDB file");return e}function*ku(t,e){
+    for(Wi(yield*t.take(Qn));(yield*t.byte())===Y.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Ui=512;function Hi(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=hS(t),[s,o,i]=["redi\
     s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0}}function hS(t){
     let e=new Map;try{Iu(t,n=>ku(n,e))}catch(n){if(!(n instanceof D))throw n}return e}function _u(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)
     return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var yS=80;
     function gS({engine:t,major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Nu(t,e,n){
     if(SS(e,n))return;let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer,\
      or give this pod an empty volume so that it syncs from the master`}function SS({magic:t,version:e},n){return t==="REDIS"?e<=gS(n):n.engine==="redis"||n.major<9?
-    !1:n.major>9||e<=yS}var de="dump.rdb",vS=255,wS=9;async function tr(t){let[e,n]=[(0,rt.join)(t,"redis",we),(0,rt.join)(t,"redis",de)],r=(0,Zn.existsSync)(n)?{format:"snapshot",path:n}:
-    void 0;return r&&(0,Zn.existsSync)(Ct(t))?r:((0,Zn.existsSync)(e)?await(0,an.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function dn({
-    format:t,path:e},n,r){if(t==="snapshot"){let l={...yl,offset:Hi(await _t(e,0,Ui))?.offset??0};return{base:e,increments:[],position:l,...await Cu(e,n)}}let s=await Tl(
+    !1:n.major>9||e<=yS}var de="dump.rdb",vS=255,wS=9;async function nr(t){let[e,n]=[(0,rt.join)(t,"redis",we),(0,rt.join)(t,"redis",de)],r=(0,er.existsSync)(n)?{format:"snapshot",path:n}:
+    void 0;return r&&(0,er.existsSync)(Lt(t))?r:((0,er.existsSync)(e)?await(0,dn.readdir)(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function cn({
+    format:t,path:e},n,r){if(t==="snapshot"){let l={...yl,offset:Hi(await Nt(e,0,Ui))?.offset??0};return{base:e,increments:[],position:l,...await Cu(e,n)}}let s=await Tl(
     e),o=s.base&&(0,rt.join)(e,s.base),{files:i,position:a,repair:d,fault:c}=await Eu(e,s.increments,r);return s.fault?{base:o,increments:i,position:a,repair:"short\
-    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await Cu(o,n)}}async function Cu(t,e){let n=(0,rt.basename)(t),{size:r}=await(0,an.stat)(
-    t);if(r===0)return{fault:`${n} is empty`};let s=Hi(await _t(t,0,Ui));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=_u(e),i=o&&Nu(n,
-    s,o);if(i)return{fault:i,foreign:!0};let[a]=await _t(t,Math.max(0,r-wS),1);return a===vS?{}:{fault:`${n} is truncated`}}async function er({format:t,path:e}){let n=t===
-    "snapshot"?[""]:(await(0,an.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await(0,an.stat)((0,rt.join)(e,s)).catch(i=>{if(i.
+    ened",fault:s.fault}:{base:o,increments:i,position:a,repair:d,fault:c,...o&&await Cu(o,n)}}async function Cu(t,e){let n=(0,rt.basename)(t),{size:r}=await(0,dn.stat)(
+    t);if(r===0)return{fault:`${n} is empty`};let s=Hi(await Nt(t,0,Ui));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=_u(e),i=o&&Nu(n,
+    s,o);if(i)return{fault:i,foreign:!0};let[a]=await Nt(t,Math.max(0,r-wS),1);return a===vS?{}:{fault:`${n} is truncated`}}async function tr({format:t,path:e}){let n=t===
+    "snapshot"?[""]:(await(0,dn.readdir)(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await(0,dn.stat)((0,rt.join)(e,s)).catch(i=>{if(i.
     code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}async function Lu(t,e){await ju(t,{position:e,files:await Bu(t)})}
-    function Du(t,e){return ju(t,{reason:e})}async function Fu(t){(0,Zn.existsSync)(Gn(t))&&await Le(Gn(t),!1)}async function $u(t,e){let{position:n,files:r,reason:s}=Mn(
-    M(Gn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Bu(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:o}=await dn(
-    Wu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the snapshot"}}function ju(t,e){return Q(Gn(t),ct(e))}async function Bu(t){let e=await er(
-    {format:"append-only",path:(0,rt.join)(t,"redis",we)});return`${await er(Wu(t))} ${e}`}function Wu(t){return{format:"snapshot",path:(0,rt.join)(t,"redis",de)}}var Yu=require("node:crypto"),Ku=require("node:http"),zu=require("node:path");var Uu=["active","standby","demoted","fenced"];function Vi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function Hu(t,e){
+    function Du(t,e){return ju(t,{reason:e})}async function Fu(t){(0,er.existsSync)(qn(t))&&await Le(qn(t),!1)}async function $u(t,e){let{position:n,files:r,reason:s}=xn(
+    M(qn(t)))??{};if(!n)return{whyNoSnapshot:s};if(r!==await Bu(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:o}=await cn(
+    Wu(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the snapshot"}}function ju(t,e){return Q(qn(t),ct(e))}async function Bu(t){let e=await tr(
+    {format:"append-only",path:(0,rt.join)(t,"redis",we)});return`${await tr(Wu(t))} ${e}`}function Wu(t){return{format:"snapshot",path:(0,rt.join)(t,"redis",de)}}var Yu=require("node:crypto"),Ku=require("node:http"),zu=require("node:path");var Uu=["active","standby","demoted","fenced"];function Vi(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function Hu(t,e){
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function Ge(t){let e=t.flatMap(n=>n?.writer??[]);
     return e.find(n=>e.every(r=>Vi(n,r)>=0))}function Vu(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Gu(t){let{version:e,role:n,term:r,
-    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function $t(t){return t?.pair!==
-    void 0}function bS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Gi(t){return t&&t.role!=="active"&&bS(t)?t.migration?.external:void 0}var cn="/incarnation",qi="x-signature",nr=8192,ks=["new","receiving","promoting","active"],_s="A restore is replacing the topology's data. If it was interrupted\
+    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function jt(t){return t?.pair!==
+    void 0}function bS({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Gi(t){return t&&t.role!=="active"&&bS(t)?t.migration?.external:void 0}var ln="/incarnation",qi="x-signature",rr=8192,ks=["new","receiving","promoting","active"],_s="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function V(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&Vi(r,s)<=0}var qu="The nonce is stale: another order was accepted, or the agent has restarted.";var ES=3e3,RS=1e3;function jt(t){let e=Yi(t);try{let n=Ho(e);return n&&ep(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
+    "active"||s!==void 0&&Vi(r,s)<=0}var qu="The nonce is stale: another order was accepted, or the agent has restarted.";var ES=3e3,RS=1e3;function Bt(t){let e=Yi(t);try{let n=Ho(e);return n&&ep(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runboo\
     k 'A damaged state file'.`)}}async function Xu(t,e){let n=Yi(t);await yd(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Yi(t){return(0,zu.join)(t,"\
     incarnation.json")}var Ns=class{constructor(e,n){this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.mayRestore=e.settings.mayRestore,this.
-    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=jt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
+    isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=Bt(e.settings.dataDir)}context;enqueue;mayReceive;mayRestore;isSite;isFormerSite;stored;randomId(){
     return(0,Yu.randomBytes)(8).toString("hex")}save(e,n){let r=Yi(this.context.settings.dataDir),s=ct(e);this.enqueue(()=>Uo(r,e).then(()=>n(!0),o=>{this.context.log(
     B(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(M(r)===s),RS)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){
-    let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.agentPort),i=n===void 0?cn:`${cn}?after=${n}`,a=AbortSignal.timeout(ES),d=await kn((0,Ku.request)({host:o,
+    let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.agentPort),i=n===void 0?ln:`${ln}?after=${n}`,a=AbortSignal.timeout(ES),d=await _n((0,Ku.request)({host:o,
     port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return OS((await Cs(d)).value);d.resume()}},st=/^[\w-]{1,64}$/,AS=/^[\w.:-]{1,253}$/,Qu=/^replaced-\w{1,32}\.rdb$/,
-    MS=["loading","complete","failed"],Ju=1e8,xS=2*nr+1024;async function Cs(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xS)throw new Error(
-    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Zu(t){let e=ot(t),n={id:z(e,"id",st),nonce:z(e,"nonce")},r=rr(e,
+    MS=["loading","complete","failed"],Ju=1e8,xS=2*rr+1024;async function Cs(t){let e=Buffer.alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xS)throw new Error(
+    "the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Zu(t){let e=ot(t),n={id:z(e,"id",st),nonce:z(e,"nonce")},r=sr(e,
     "order",["attach","record","promote","writer","allow-start","restore","replace"]);if(r==="writer")return{...n,order:r,writer:Ki(e.writer)};if(r==="allow-start")
     return{...n,order:r};if(r==="restore")return{...n,order:r,source:z(e,"source"),keys:ce(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:z(e,"file",Qu);
     return{...n,order:r,keys:ce(e,"keys",0),file:o}}if(r==="record")return{...n,order:r,load:tp(e.load)};if(r==="promote")return{...n,order:r,offset:ce(e,"offset",0)};
-    let s={host:z(e,"host",AS),port:ce(e,"port",1,65535)};return{...n,order:r,...s,source:z(e,"source"),discard:e.discard===!0}}function ep(t){let e=ot(t);return{phase:rr(
+    let s={host:z(e,"host",AS),port:ce(e,"port",1,65535)};return{...n,order:r,...s,source:z(e,"source"),discard:e.discard===!0}}function ep(t){let e=ot(t);return{phase:sr(
     e,"phase",ks),...e.id!==void 0&&{id:z(e,"id",st)},...e.load!==void 0&&{load:tp(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ce(e,"promotedOffset",0)},
     ...e.promotedIn!==void 0&&{promotedIn:ce(e,"promotedIn",0)},...e.hasReceived===!0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Ki(e.writer)}}}function OS(t){
-    return{...ep(t),version:1,nonce:z(ot(t),"nonce",st)}}function tp(t){let e=ot(t);return{source:z(e,"source"),state:rr(e,"state",MS),...e.problem!==void 0&&{problem:z(
+    return{...ep(t),version:1,nonce:z(ot(t),"nonce",st)}}function tp(t){let e=ot(t);return{source:z(e,"source"),state:sr(e,"state",MS),...e.problem!==void 0&&{problem:z(
     e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.replaces!==void 0&&{replaces:PS(e.replaces)}}}function PS(t){let e=ot(t),n=e.dump===
     void 0?void 0:ot(e.dump);return{id:z(e,"id",st),epoch:ce(e,"epoch",0),...e.keys!==void 0&&{keys:ce(e,"keys",0)},...n&&{dump:{server:ce(n,"server",0),file:z(n,"f\
     ile",Qu)}},...e.writer!==void 0&&{writer:Ki(e.writer)},...e.missed!==void 0&&{missed:TS(e.missed)}}}function TS(t){let e=ot(t),{servers:n}=e;if(!Array.isArray(n)||
     !n.every(Number.isInteger))throw new Error("'servers' must list ordinals");return{servers:n,epoch:ce(e,"epoch",0)}}function Ki(t){let e=ot(t);return{version:ce(
-    e,"version",1),role:rr(e,"role",Uu),term:ce(e,"term",0,Ju),...e.pair!==void 0&&{pair:z(e,"pair",st)},...e.migration!==void 0&&{migration:IS(e.migration)},...e.isPending===
+    e,"version",1),role:sr(e,"role",Uu),term:ce(e,"term",0,Ju),...e.pair!==void 0&&{pair:z(e,"pair",st)},...e.migration!==void 0&&{migration:IS(e.migration)},...e.isPending===
     !0&&{isPending:!0},...e.follows!==void 0&&{follows:z(e,"follows",st)},...e.verifiedIn!==void 0&&{verifiedIn:z(e,"verifiedIn",st)},...e.syncedAt!==void 0&&{syncedAt:ce(
-    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function IS(t){let e=ot(t);return{direction:rr(e,"direction",["from","to"]),external:z(e,"external"),id:z(e,
+    e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function IS(t){let e=ot(t);return{direction:sr(e,"direction",["from","to"]),external:z(e,"external"),id:z(e,
     "id",st),startTerm:ce(e,"startTerm",0,Ju),...e.origin!==void 0&&{origin:z(e,"origin")}}}function ot(t){if(typeof t=="object"&&t!==null)return t;throw new Error(
-    "expected a JSON object")}function z(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function rr(t,e,n){
+    "expected a JSON object")}function z(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function sr(t,e,n){
     let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function ce(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];
-    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var np=require("node:fs"),Ls=require("node:fs/promises"),sr=require("node:path");function rp(t,e,n,{canonical:r}=wc){let s=(0,sr.join)(t,"sentinel"),{master:o,...i}=es(M((0,sr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:kS(o,
+    if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var np=require("node:fs"),Ls=require("node:fs/promises"),or=require("node:path");function rp(t,e,n,{canonical:r}=wc){let s=(0,or.join)(t,"sentinel"),{master:o,...i}=es(M((0,or.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:kS(o,
     M(ys(t)),n,r),...i,hadData:(0,np.existsSync)(Ve(t,"had-data"))}}function kS(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function sp(t){let e=(0,sr.join)(t,"sentinel");for(let n of await(0,Ls.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ls.rm)((0,sr.join)(e,n),{force:!0})}var be=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var _S=65536,NS=/^temp-.*\.(rdb|aof|manifest)$/,CS=8*2**20,zi=`${we}.salvaged`,op=`${de}.superseded`,or="appendonly.aof.1.base.rdb",ir="appendonly.aof.1.incr.ao\
-    f",Bt=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,U.join)(e,"redis"),this.aofDir=(0,U.join)(this.
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function sp(t){let e=(0,or.join)(t,"sentinel");for(let n of await(0,Ls.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ls.rm)((0,or.join)(e,n),{force:!0})}var be=require("node:fs"),I=require("node:fs/promises"),U=require("node:path");var _S=65536,NS=/^temp-.*\.(rdb|aof|manifest)$/,CS=8*2**20,zi=`${we}.salvaged`,op=`${de}.superseded`,ir="appendonly.aof.1.base.rdb",ar="appendonly.aof.1.incr.ao\
+    f",Wt=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,U.join)(e,"redis"),this.aofDir=(0,U.join)(this.
     dir,we)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Xi(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{checked:s,
     ...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||s.base===(0,U.join)(
     this.dir,de))return o;let d=s.base&&!i?(await(0,I.stat)(s.base)).size:0,c=s.increments.reduce((l,{size:u})=>l+u,d)>=CS||void 0;return{...o,data:{...o.data,isLarge:c,
     ...await $u(this.dataDir,e)}}}async read(e,n,r){let s=(0,U.join)(this.aofDir,Ze);for(;;){let o=M(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),M(s)===
-    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Fu(this.dataDir);let r=(0,U.join)(this.dir,zi),s=(0,be.existsSync)(r),o=await tr(this.dataDir);
-    o?.format!=="append-only"&&await(0,I.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await er(o)===this.inspected,a=e.there&&e.fault===void 0;
+    o)return i}}async prepareStart(e,n){if(!this.persistent)return[];await Fu(this.dataDir);let r=(0,U.join)(this.dir,zi),s=(0,be.existsSync)(r),o=await nr(this.dataDir);
+    o?.format!=="append-only"&&await(0,I.rm)(this.aofDir,{recursive:!0,force:!0});let i=o&&e.fault!==void 0&&await tr(o)===this.inspected,a=e.there&&e.fault===void 0;
     o&&(s||i)?await this.setAside(o,e.there):o?.format==="snapshot"&&!this.snapshots&&a&&await this.convertSnapshot(o.path),s&&(await(0,I.rename)(r,this.aofDir),await le(
-    this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,be.existsSync)(this.aofDir),c=Ct(this.dataDir);(0,be.existsSync)(c)===d&&await Le(
+    this.dir),this.log(g("data-salvaged",{files:this.aofDir})));let d=!this.snapshots||(0,be.existsSync)(this.aofDir),c=Lt(this.dataDir);(0,be.existsSync)(c)===d&&await Le(
     c,!d);let l=(0,U.join)(this.dir,de);return n&&!s?((n==="nothing"||!e.snapshot)&&await(0,I.rm)(l,{force:!0}),["appendonly no","replica-serve-stale-data no"]):this.
     isConverting?((0,be.existsSync)(l)&&await(0,I.rename)(l,(0,U.join)(this.dir,op)),["appendonly yes"]):[]}get isConverting(){return this.snapshots&&!(0,be.existsSync)(
-    Ct(this.dataDir))&&(0,be.existsSync)(this.aofDir)}get hasSnapshot(){return(0,be.existsSync)((0,U.join)(this.dir,de))}async finishConversion(){await le(this.dir),
-    await Le(Ct(this.dataDir),!0);for(let e of[we,op])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:we,to:de}))}damagedSource(){
+    Lt(this.dataDir))&&(0,be.existsSync)(this.aofDir)}get hasSnapshot(){return(0,be.existsSync)((0,U.join)(this.dir,de))}async finishConversion(){await le(this.dir),
+    await Le(Lt(this.dataDir),!0);for(let e of[we,op])await(0,I.rm)((0,U.join)(this.dir,e),{recursive:!0,force:!0});this.log(g("data-converted",{from:we,to:de}))}damagedSource(){
     return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,U.join)(this.dir,`${de}.damaged`)}].find(({path:n})=>(0,be.existsSync)(n))}async restoreSetAside(){
     let e=this.damagedSource();if(!e||!(0,be.existsSync)(Ve(this.dataDir,"incomplete")))return;let n=e.path.replace(/\.damaged$/,"");return await(0,I.rm)(this.aofDir,
     {recursive:!0,force:!0}),await(0,I.rename)(e.path,n),await le(this.dir),n}stageSalvaged(e){return this.createAtomically((0,U.join)(this.dir,zi),e)}async check(e,n,r){
-    let s=(0,be.existsSync)(Ve(this.dataDir,"incomplete")),o=this.persistent?await tr(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Un,...await this.checkSetAside(
-    r)},fingerprint:""};let i=await er(o),a=await dn(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
-     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(Ve(this.dataDir,"outdated")):void 0,f=tn(a.base&&(0,U.basename)(a.base))>
-    tn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,v=y?a.position:Un,S=this.repairOf(o,a);return{data:{there:y,position:v,outdated:m,repair:S,fault:u,foreign:l,...!y&&await this.
-    checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await dn(n,"",e)).position}:
-    {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!(0,be.existsSync)(Ct(this.dataDir)))return"shortened";let r=M(Vn(this.dataDir));return r===
-    void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(Vn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&
+    let s=(0,be.existsSync)(Ve(this.dataDir,"incomplete")),o=this.persistent?await nr(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Hn,...await this.checkSetAside(
+    r)},fingerprint:""};let i=await tr(o),a=await cn(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
+     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?M(Ve(this.dataDir,"outdated")):void 0,f=nn(a.base&&(0,U.basename)(a.base))>
+    nn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,v=y?a.position:Hn,S=this.repairOf(o,a);return{data:{there:y,position:v,outdated:m,repair:S,fault:u,foreign:l,...!y&&await this.
+    checkSetAside(r)},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await cn(n,"",e)).position}:
+    {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!(0,be.existsSync)(Lt(this.dataDir)))return"shortened";let r=M(Gn(this.dataDir));return r===
+    void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(Gn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&
     i===0)continue;let a=(0,U.join)(this.aofDir,r),d=o<s?(0,U.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await Q(d,He(a,{start:o,end:s})),await Le((0,U.join)(this.
-    aofDir,zn),!1);let c=await(0,I.open)(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,
+    aofDir,Xn),!1);let c=await(0,I.open)(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,
     keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[we,de])await(0,I.rm)((0,U.join)(this.dir,`${s}.${r}`),{recursive:!0,
     force:!0});await(0,I.rename)(e,`${e}.${r}`),await(0,I.rm)(Ve(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unrea\
-    dable"}))}async convertSnapshot(e){await Le(Ve(this.dataDir,"outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,I.link)(e,(0,U.join)(n,or)),
-    await Q((0,U.join)(n,ir),""),await Q((0,U.join)(n,Ze),us({base:or,increments:[ir]}))}),await(0,I.rm)(e),this.log(g("data-converted",{from:de,to:we}))}async createAtomically(e,n){
+    dable"}))}async convertSnapshot(e){await Le(Ve(this.dataDir,"outdated"),!1),await this.createAtomically(this.aofDir,async n=>{await(0,I.link)(e,(0,U.join)(n,ir)),
+    await Q((0,U.join)(n,ar),""),await Q((0,U.join)(n,Ze),us({base:ir,increments:[ar]}))}),await(0,I.rm)(e),this.log(g("data-converted",{from:de,to:we}))}async createAtomically(e,n){
     let r=(0,U.join)(this.dir,`temp-${process.pid}.aof`);try{await(0,I.mkdir)(r,{mode:448}),await n(r),await(0,I.rm)(e,{recursive:!0,force:!0}),await(0,I.rename)(r,
     e),await le(this.dir)}finally{await(0,I.rm)(r,{recursive:!0,force:!0})}}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await(0,I.readdir)(
     n).catch(()=>[])){let s=r===zi||!this.persistent&&n===this.dir&&r===de;if(!NS.test(r)&&!s)continue;let o=(0,U.join)(n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(
@@ -724,11 +726,11 @@ data:
     om");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(_S))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be wri\
     tten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`)}finally{await(0,I.rm)(
     e,{force:!0}).catch(()=>{})}}var LS=5e3,ip="start",lp=128,DS=[4,6,7,8,11].map(t=>lp+t),Ds=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=
-    s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Bt(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Yn(d,"redis",a.now(),c=>this.prepareServer(
-    c),o),this.sentinel=new Yn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Qi(d),this.saved=this.
-    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Un};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Wt(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Kn(d,"redis",a.now(),c=>this.prepareServer(
+    c),o),this.sentinel=new Kn(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Qi(d),this.saved=this.
+    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Hn};sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:Mu(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,jt(this.context.
+    this.recorder={stop:s,done:Mu(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Bt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
@@ -737,19 +739,19 @@ data:
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
     !0&&s.token===o;a&&this.waiting.clear(ip);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
-    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;ee((0,Wt.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){ee((0,Wt.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before\
+    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;ee((0,Ut.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
+    recorder?.done,this.recorder=void 0;let s=this.exitedEarly();if(s!==void 0){ee((0,Ut.join)(n.runDir,"promote"));let o=`the server exited with status ${s} before\
      it was ready. See the log of the redis container`;this.waiting.set(ip,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();
     let o=this.failedToLoad(s);o!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:
-    {status:i},d=jt(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),
+    {status:i},d=Bt(n.dataDir)?.id,{data:c,fingerprint:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),
     c.fault!==void 0&&r(g("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||
     n.loaded?void 0:e.status>0&&e.status<lp||DS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.server?.substitute&&(0,cp.existsSync)(gs(this.context.
     settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=e?.data.there?await this.volume.restoreSetAside():
     void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={blameless:!0,
     failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.retryUntilSuccess(
-    "sentinel",async()=>{await Xi((0,Wt.join)(e,"sentinel")),await sp(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Or(n,{delayMs:LS,
+    "sentinel",async()=>{await Xi((0,Ut.join)(e,"sentinel")),await sp(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await Pr(n,{delayMs:LS,
     onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return rp(e.dataDir,
-    e.masterName,n.servers,r)}},Ji="agent.json",Qi=class{path;text;constructor(e){this.path=(0,Wt.join)(e,Ji),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(
+    e.masterName,n.servers,r)}},Ji="agent.json",Qi=class{path;text;constructor(e){this.path=(0,Ut.join)(e,Ji),this.text=M(this.path)??"{}"}read(){try{return JSON.parse(
     this.text)}catch{return{}}}write(e){let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}},ap=2**20,FS=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,
     dp="the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod",Fs=class{constructor(e,n,r){this.context=
     e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.
@@ -757,7 +759,7 @@ data:
     settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(this.requested.token))return n(g("snapshot-skipped",{},dp));await Lu(e.dataDir,
     this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!==
     "reply")return`INFO failed: ${Me(n)}`;if(this.context.settings.engine==="redis"&&FS.test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late \
-    changes to such fields";let r=Ae(String(n.reply)),s=(0,Wt.join)(this.context.settings.dataDir,"redis");await(0,$s.rm)((0,Wt.join)(s,de),{force:!0});let{bavail:o,
+    changes to such fields";let r=Ae(String(n.reply)),s=(0,Ut.join)(this.context.settings.dataDir,"redis");await(0,$s.rm)((0,Ut.join)(s,de),{force:!0});let{bavail:o,
     bsize:i}=await(0,$s.statfs)(s),[a,d]=[Number(r.get("used_memory"))/ap,o*i/ap];if(d<a)return`a snapshot needs up to ${Math.ceil(a)} MiB, but the volume has ${Math.
     floor(d)} MiB free. Enlarge the volume`;let c=await this.send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(c.kind!=="reply")return`CONFIG SET failed: ${Me(
     c)}`;this.requested={token:e,position:Gd(r)}}async send(e){return this.servers.link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var pp=1e4,$S=1e3,jS=2,BS=10,WS=5,US=5e3;function ea(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function fp(t,e,n){let{secret:r,
@@ -808,7 +810,7 @@ data:
     context,o=this.seen.get(r.nearest)?.view?.master;o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,
     i={...o(e,n),...j(s,"agent",r)};return(await De(i,["PING"],XS,ve)).kind}askSeesPeerDown(e){let n=ta(this.transport,this.plan,"sentinel");if(!n||!this.plan.hasSentinel){
     e(!1);return}let{masterName:r}=this.context.settings,s=async(i,a)=>{let d=await n.replyTo(["SENTINEL",i,r]);return a(d??null).flatMap(c=>c.flags)},o=[s("MASTER",
-    i=>[Fe(i).master]),s("REPLICAS",Jt),s("SENTINELS",Ur)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},QS=1e3,Us=class{constructor(e,n,r,s){this.context=
+    i=>[Fe(i).master]),s("REPLICAS",mt),s("SENTINELS",Hr)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}},QS=1e3,Us=class{constructor(e,n,r,s){this.context=
     e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new H(QS);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
     return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of Bs(this.context.
     plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"\
@@ -819,13 +821,13 @@ data:
     let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,
     reason:n},`; ${r}`))}apply(e){let n=ta(this.transport,this.context.plan,e);for(let r of this.pending[e]){let s=this.accounts.userPasswordCommand(r);n?.request(s).
     then(({kind:o})=>{o==="reply"&&s.join()===this.accounts.userPasswordCommand(r).join()&&this.pending[e].delete(r)})}}};function Bs({hasServer:t,hasSentinel:e}){return[
-    ...t?["server"]:[],...e?["sentinel"]:[]]}function ta({servers:t,sentinels:e},n,r){return r==="server"?t.link(n.me):e.link(n.nearest)}var vp=require("node:crypto"),ln=require("node:fs"),wp=require("node:fs/promises"),Vs=require("node:path"),Gs=require("node:zlib");var Hs=512,ar=8,un=class{path;file;constructor(e){this.path=(0,Vs.join)(e,"epoch")}read(){try{let e=(0,ln.readFileSync)(this.path),n=e.subarray(ar,Hs);return Sp(
-    n).equals(e.subarray(0,ar))?JSON.parse((0,Gs.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    ...t?["server"]:[],...e?["sentinel"]:[]]}function ta({servers:t,sentinels:e},n,r){return r==="server"?t.link(n.me):e.link(n.nearest)}var vp=require("node:crypto"),un=require("node:fs"),wp=require("node:fs/promises"),Vs=require("node:path"),Gs=require("node:zlib");var Hs=512,dr=8,pn=class{path;file;constructor(e){this.path=(0,Vs.join)(e,"epoch")}read(){try{let e=(0,un.readFileSync)(this.path),n=e.subarray(dr,Hs);return Sp(
+    n).equals(e.subarray(0,dr))?JSON.parse((0,Gs.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
     `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=(0,Gs.deflateRawSync)(
-    JSON.stringify(e),{memLevel:4,windowBits:10}),r=Buffer.alloc(Hs);if(n.copy(r,ar)<n.length)throw new Error("the record exceeds one sector");Sp(r.subarray(ar)).copy(
+    JSON.stringify(e),{memLevel:4,windowBits:10}),r=Buffer.alloc(Hs);if(n.copy(r,dr)<n.length)throw new Error("the record exceeds one sector");Sp(r.subarray(dr)).copy(
     r);let s=await this.prepare(),{bytesWritten:o}=await s.write(r,0,Hs,0);if(o<Hs)throw new Error(`only ${o} bytes of ${this.path} were written`)}async open(){let e=await(0,wp.open)(
-    this.path,ln.constants.O_WRONLY|ln.constants.O_CREAT|ln.constants.O_DSYNC,432);try{return await le((0,Vs.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};
-    function Sp(t){return(0,vp.createHash)("sha256").update(t).digest().subarray(0,ar)}var Ks=require("node:fs"),ur=require("node:fs/promises"),lr=require("node:path");var qs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function bp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    this.path,un.constants.O_WRONLY|un.constants.O_CREAT|un.constants.O_DSYNC,432);try{return await le((0,Vs.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};
+    function Sp(t){return(0,vp.createHash)("sha256").update(t).digest().subarray(0,dr)}var Ks=require("node:fs"),pr=require("node:fs/promises"),ur=require("node:path");var qs=["maxclients","client-output-buffer-limit","maxmemory-clients"];function bp(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function Ne(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));return`${Number((t/1024**n).toFixed(1))}\
      ${e[n]}`}function na(t){return`${Math.round(t*100)}%`}function ra({usedMemory:t,maxmemory:e}){return e===0?Ne(t):`${Ne(t)} of ${Ne(e)} (${na(t/e)})`}var sa=900,oa=1e3,Ep=60,Mp=.9,JS=.15,ZS=.05,ev=4*2**20,tv=14,nv={VolumeFull:{severity:"critical",finding:"error",forSeconds:60,requires:"hasVolumes",causes:["Vo\
     lumeFilling","AppendOnlyFails","SnapshotsFail"],summary:"has a full volume",description:"The volume of a server is full. The server rejects writes with MISCONF,\
@@ -901,30 +903,30 @@ data:
     ", and "))}}var rv={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},xp="\
     down-after-milliseconds";function Op(t,e){let n=new Map(Object.entries(rv));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
-    return Xt(e)&&n.delete("min-replicas-to-write"),n}function Pp(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function dr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Tp=5e3,cr=2e3,sv="keep-settings",Ys=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ks.readFileSync)((0,lr.join)(
+    return Qt(e)&&n.delete("min-replicas-to-write"),n}function Pp(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function cr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Tp=5e3,lr=2e3,sv="keep-settings",Ys=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,Ks.readFileSync)((0,ur.join)(
     o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Op(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Pp(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new H(
     Tp);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
     ...r})=>{let s=r.isRestored?sa*1e3:2*Tp;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(B(`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);if(!this.expectedServer||
     e?.connectedSince===void 0)return;let n=[...this.expectedServer.keys()].filter(i=>i!=="appendonly"||!this.host.overridesAof()),r=await e.request(["CONFIG","GET",
-    ...n],cr);if(r.kind!=="reply")return;let s=dr(this.expectedServer,mt(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i==="replica\
+    ...n],lr);if(r.kind!=="reply")return;let s=cr(this.expectedServer,ht(r.reply));await this.restore(e,["CONFIG","SET"],s);let o=s.find(({setting:i})=>i==="replica\
     -read-only");o&&this.changes.get(o.setting)?.isRestored&&this.host.wasWritable()}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.
     link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([r.request(["SENTINEL","MASTER",
-    n.masterName],cr),r.request(["SENTINEL","DEBUG"],cr)]);if(i.kind==="reply"){let c=dr(mt(n.sentinelDebug),mt(i.reply));await this.restore(r,["SENTINEL","DEBUG"],
-    c)}if(o.kind==="reply"){let c=mt(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?dr(new Map([[xp,String(s)]]),c):[])await this.handle(p,async()=>(this.
-    host.restoreDownAfter(),!0));let u=dr(this.expectedSentinel,c);await this.restore(r,["SENTINEL","SET",n.masterName],u),c.get("flags")?.includes("s_down")&&await this.
+    n.masterName],lr),r.request(["SENTINEL","DEBUG"],lr)]);if(i.kind==="reply"){let c=cr(ht(n.sentinelDebug),ht(i.reply));await this.restore(r,["SENTINEL","DEBUG"],
+    c)}if(o.kind==="reply"){let c=ht(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?cr(new Map([[xp,String(s)]]),c):[])await this.handle(p,async()=>(this.
+    host.restoreDownAfter(),!0));let u=cr(this.expectedSentinel,c);await this.restore(r,["SENTINEL","SET",n.masterName],u),c.get("flags")?.includes("s_down")&&await this.
     checkSentinelPassword(r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"moni\
-    tor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,ur.readFile)(
-    (0,lr.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>j(n,"sentinel",l).password),
+    tor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,pr.readFile)(
+    (0,ur.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>j(n,"sentinel",l).password),
     [a]=i;if(a===void 0||i.some(l=>l!==void 0&&[l,he(l)].includes(o)))return;let d=["SENTINEL","SET",n.masterName,"auth-pass",a],c={setting:"auth-pass",found:"anoth\
-    er password",expected:"the topology's password"};await this.handle(c,()=>e.runAll([d],cr))}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
-    context.settings,o=(0,lr.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(await(0,ur.readFile)(o,"utf8"),n),d=[`sentinel \
-    monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,ur.appendFile)(o,`
+    er password",expected:"the topology's password"};await this.handle(c,()=>e.runAll([d],lr))}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
+    context.settings,o=(0,ur.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(await(0,pr.readFile)(o,"utf8"),n),d=[`sentinel \
+    monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,pr.appendFile)(o,`
     ${d.join(`
     `)}
-    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],cr))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Ks.existsSync)((0,lr.join)(r.runDir,sv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],lr))}async handle(e,n){
+    let{settings:r,clock:s}=this.context,o=!(0,Ks.existsSync)((0,ur.join)(r.runDir,sv))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
     host.log(g(o?"setting-restored":"setting-not-restored",e))}};var ov=2e3,Ip=2e3,zs=class{constructor(e,n,r,s,o){this.context=e;this.volume=n;this.servers=r;this.isLoaded=s;this.enqueue=o}context;volume;servers;isLoaded;enqueue;checks=new H(
     ov);tick(e){return this.checks.startIfDue(e)&&this.isLoaded()&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,
     r=this.servers.link(e.plan.me);n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ip)&&this.enqueue(()=>n.finishConversion()):await r?.request(["\
@@ -938,7 +940,7 @@ data:
     r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
     killSentinel()})}};function Np({plan:t,settings:e,clock:n,log:r},s,o,i){return new Xs({plan:t,log:r,killSentinel:i,now:()=>n.now(),get sentinelRuns(){return o()},async askVotes(a){
     let d=s.link(t.nearest);if(!d)return;let c=f=>d.replyTo(["SENTINEL",f,e.masterName]),[l=null,u=null]=await Promise.all([c("MASTER"),c("SENTINELS")]),p=Fe(l).master.
-    flags.join(",")==="master";a({seesMasterUp:p,others:Ur(u).map(({flags:f})=>f)})}})}var Cp=require("node:net");var ca=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Lp(t,e){let n=new la(t),r=e(n);if(n.problems.
+    flags.join(",")==="master";a({seesMasterUp:p,others:Hr(u).map(({flags:f})=>f)})}})}var Cp=require("node:net");var ca=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Lp(t,e){let n=new la(t),r=e(n);if(n.problems.
     length>0)throw new ca(n.problems);return r}var la=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
@@ -964,7 +966,7 @@ data:
     if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:mv(t)}}function mv(t){
     if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","pre\
     fer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function hv(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.
-    optional("DRILL_USER")}}function gt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}var Fp=50,$p=500,yv=3e3;function jp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
+    optional("DRILL_USER")}}function St(t){return t.startsWith("*")?void 0:t.split(" ")[0]}var Fp=50,$p=500,yv=3e3;function jp(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=W(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=ye(t).
     filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<Fp)return{...h(l,"waiting for the replicas to join"),again:u+Fp-i}}else{let m=(p??u)+
     $p,y=!1;for(let v of t.sentinels.values())y||=(L(v,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
@@ -982,61 +984,61 @@ data:
     c>=vv;if(!u&&n-c>=Wp)return h(pa(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
     l>=Sv;return f&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
     ng clients to the other side of the partition",log:u?[g("clients-redirected",{seconds:Wp/1e3,reason:"master-isolated"})]:void 0,again:Up}}var wv={};function pa(t,e=t.
-    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var pr=1500,bv=5e3,Ev=1e3;function Vp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:X(t,n.master,1.2*Tt);if(d&&Rv(d,n))return h({reason:"server-ex\
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var fr=1500,bv=5e3,Ev=1e3;function Vp(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:X(t,n.master,1.2*It);if(d&&Rv(d,n))return h({reason:"server-ex\
     ited",isOwn:a},"the master's process has exited");if(n.isWritable!==x(t)){let m=n.isWritable&&!(a&&Mv(t))?Ev:0,y={own:20,servers:20,reconnect:10};return h({reason:"\
     phase-changed",preferred:n.master,isOwn:a,afterMs:m},"the phase has changed",y)}if(a)return n.isWritable?Av(t,n):Js;if(d&&d.server!=="unresponsive"&&!s)return Js;
-    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Wn(c)&&!s;if(!(!l||L(t.sentinels.get(o.
-    nearest),i-pr)?.subjectivelyDown))return Js;let p={sentinels:100,servers:500};if(l&&Be(t.servers.get(W(t,n.master)??""))||!fa(t,n.epoch)){let{answered:m}=_(t,i-
-    pr),v=m<N(o.sentinels.length)?en(t,m):"Waiting for the Sentinels to agree";return h(void 0,`the master, server ${n.master}, does not reply. ${v}`,p)}return h({reason:"\
+    if(!n.isWritable)return h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=b(t),l=c!==void 0&&Un(c)&&!s;if(!(!l||L(t.sentinels.get(o.
+    nearest),i-fr)?.subjectivelyDown))return Js;let p={sentinels:100,servers:500};if(l&&Be(t.servers.get(W(t,n.master)??""))||!fa(t,n.epoch)){let{answered:m}=_(t,i-
+    fr),v=m<N(o.sentinels.length)?tn(t,m):"Waiting for the Sentinels to agree";return h(void 0,`the master, server ${n.master}, does not reply. ${v}`,p)}return h({reason:"\
     master-down"},"a quorum of the Sentinels considers the master down",p)}function Rv(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.
     coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}var Js=h(void 0,"the master is up");function fa({sentinels:t,plan:e,now:n},r){let s=0;
-    for(let o of t.values()){let i=L(o,n-pr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Av(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){
-    let o=L(s,r-pr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=is(t,o.master)===void 0?0:bv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,
+    for(let o of t.values()){let i=L(o,n-fr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Av(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){
+    let o=L(s,r-fr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=is(t,o.master)===void 0?0:bv,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,
     isOwn:!0,afterMs:i};return h(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Js}function Mv(t){let e=b(t);return e?.role!=="replica"?!1:Ie(
-    t).every(n=>{let r=O(t.servers.get(n),t.now-pr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}function fn({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
+    t).every(n=>{let r=O(t.servers.get(n),t.now-fr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}function mn({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
     The ${e.keys===void 0?"data":Yp(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function qp({kept:t,destroyed:e}){return`Keeps:    ${Gp(t)}
     Replaces: ${Gp(e)}`}function Gp({name:t,keys:e,lastWrite:n}){return`${t} (${e===void 0?"number of keys unknown":Yp(e)}, ${xv(n)})`}function Yp(t){return t===1?"1 key":`${t} keys`}function xv(t){
     return t===void 0?"time of the last write unknown":t==="now"?"still receiving writes":`writes up to ${t.replace(/\.\d+/,"")}`}function ma(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
-    return`${fn({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
+    return`${mn({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
     erver that has data."}function Kp(t,e){if(!t.promoteOrdered||Qp(t,e)!==void 0)return!1;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.
     position?.epoch!==0||!Z(t).some(n)}function zp(t,e){let n=t.promoteOrdered&&!e.isPreparing?Qp(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");
     let r=[g("order-refused",{order:"promote"},n)];return{...h(void 0,n),orders:[{do:"forget-promote"}],log:r}}function Xp(t,{term:e},{term:n}){return n.master!==t&&
     (n.forcedIn??0)>e.epoch}function Qp(t,e){if(!(e.position?.isUnreadable&&t.acceptsEmpty))return ma(e,Z(t),t.acceptsEmpty===!0||!x(t))}var Ov=2e3,Pv=3e3,Jp=1500;function ya(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:R})=>R!=="incompatible").sort((R,ge)=>Lv(ge,R,e)),
-    d=Kp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...ha(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Ln([o,...s].map(({membership:R})=>R))),
+    d=Kp(t,o)&&a.find(({ordinal:R})=>R===n.ordinal);if(d)return{choice:{...ha(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Dn([o,...s].map(({membership:R})=>R))),
     l=[...Array(c).keys()].filter(R=>!s.some(ge=>ge.ordinal===R)),u=R=>(R===n.ordinal?o:X(t,R))?.server,[p]=[o,...s].map(({term:R})=>R).sort((R,ge)=>ge.epoch-R.epoch),
-    [f]=a,m=f!==void 0&&ga(f),y=kv(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&Tv(t,f,i))return fr(f?v:l);if(p?.epoch===
-    0&&l.includes(0)&&u(0)!==void 0)return fr([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let R=`An\
+    [f]=a,m=f!==void 0&&ga(f),y=kv(t,p,i),v=l.filter(R=>R!==y&&(u(R)==="running"||!m&&u(R)==="stopped"));if(!f||v.length>0&&Tv(t,f,i))return mr(f?v:l);if(p?.epoch===
+    0&&l.includes(0)&&u(0)!==void 0)return mr([0]);let S=p?.master;if(!m&&f.position.epoch>0&&!(n.holdsReplies&&p?.isWritable)&&S!==void 0&&l.includes(S)){let R=`An\
     other server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not back. ${R}`}}
     let w=a.find(R=>sl(R,s)),P=p?.isWritable&&Iv(t,l);if(w&&(P||w===f&&m))return{choice:ha(w),isCertain:!0};if(P)return Cv(s,f,l);let G=R=>!m&&u(R)==="loading",$=l.
-    filter(R=>G(R)||_v(t,R,f,S,i));return $.length>0?fr($):Nv(t,e,f,l)??{choice:ha(f),isCertain:f===w}}function Tv({now:t,incarnation:e},n,r){return t-r<Ov||V(e?.record)&&
+    filter(R=>G(R)||_v(t,R,f,S,i));return $.length>0?mr($):Nv(t,e,f,l)??{choice:ha(f),isCertain:f===w}}function Tv({now:t,incarnation:e},n,r){return t-r<Ov||V(e?.record)&&
     n.position.epoch===0}function Iv({plan:t,incarnation:e},n){return t.strict&&(t.syncsWrites||n.length>0)&&!V(e?.record)}function kv(t,e,n){let r=e?.master;if(!(r===
     void 0||r===t.plan.ordinal||e?.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function _v(t,e,n,r,s){let{now:o}=t,i=t.servers.get(W(t,e)??
     ""),a=O(i,Math.max(s,o-Jp)),d=ga(n);return a?a.role==="master"||a.priority>0&&(!d||x(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&
-    !ae(i,o)?Be(i)&&!d:o-s<Pv}function Nv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=Oe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return fr(
+    !ae(i,o)?Be(i)&&!d:o-s<Pv}function Nv(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=Oe(e.map(({ordinal:c})=>c),o.servers.length);if(!a&&(o.strict||!x(t)))return mr(
     s);if(!x(t)||ga(r)||e.every(({position:c})=>c.maxEpoch===0))return;let d=Zp(e,r,s);if(d)return d;if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let c=_(
-    t,i-Jp).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:fr(s)}if(o.
+    t,i-Jp).master===r.address,l=a&&i-n>=o.whenAbandonedAfter,u=c&&r.position.wasMaster&&r.position.repair!=="shortened";return s.length===0||l||u?void 0:mr(s)}if(o.
     whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${Te(s)}`:"All servers are empty. Restore a backup, or run promote \
-    --empty to start without data"}. ${Bn}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
+    --empty to start without data"}. ${Wn}`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/
     1e3} s`}}function ga({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Zp(t,{position:e},n){let r=({ordinal:c,term:l,position:{
-    file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Dn(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
+    file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.file&&Fn(e.file,f)>=0)},s=e.wasMaster&&e.repair!==
     "shortened",o=c=>e.epoch===0||!s&&r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=Te(i.map(({ordinal:c})=>c).sort()),d=n.length>0?
     ` Waiting for ${Te(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data \
     file'`}}function Cv(t,e,n){let r=Zp(t,e,n);return r||{waitsFor:`no reachable server provably has every confirmed write. ${n.length>0?`Waiting for ${Te(n)}`:"Dat\
-    a has been lost on at least one server"}. ${Bn}`}}function fr(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
+    a has been lost on at least one server"}. ${Wn}`}}function mr(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is w\
     aiting for ${Te(t)}, which may have the newest data`}}function ha({ordinal:t,position:e}){return{master:t,position:e}}function Lv(t,e,{preferred:n,prompt:r}){let s=o=>Number(
     o(t)??0)-Number(o(e)??0);return Dv(t.position,e.position)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(
     ({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function Dv(t,e){if(t.stream&&t.stream.id===e.stream?.
     id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)
-    return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Dn(t.file,e.file):n||s(t)-
+    return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?Fn(t.file,e.file):n||s(t)-
     s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Fv=2e3,ef=150,Sa=10**15-1;function tf(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=N(r.sentinels.length),c=_(t,i),l=w=>({...h(w,"requesting t\
     he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&as(t,i))return h({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Fv)return h(
-    {...e,outcome:"failed"},en(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Sa)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    {...e,outcome:"failed"},tn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Sa)return h({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
     age can produce");let u=[...t.sentinels.values()];if(a===void 0){let w=u.every(G=>G.askedAt>=i||ae(G,s,ef));if(c.answered<d||!(r.strict||w))return l(e);let P={epoch:Math.
     max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(P),orders:[{do:"ask-votes",epoch:P.epoch,number:P.number}]}}let p=w=>w.vote?.order===a&&(r.strict||L(w,i)),
     f=u.filter(p).flatMap(({vote:w})=>w??[]),m=f.filter(({leader:w,epoch:P})=>w===o&&P===e.epoch).length;if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.
     epoch}`);let y=u.filter(w=>!p(w)&&w.contact==="answered"&&!ae(w,s,ef));if(f.length<d||m+y.length>=d)return l(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
     filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(P=>P.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return h(
-    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var $v=300,nf=1500,jv=200,rf=300,Bv=3e3,Wv={servers:200,sentinels:500},Uv=100;function sf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Pt(s);if(!d){
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var $v=300,nf=1500,jv=200,rf=300,Bv=3e3,Wv={servers:200,sentinels:500},Uv=100;function sf(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Tt(s);if(!d){
     let{sealedSince:f=t.now}=e,y=t.now-f>=jv?Hv(t,e.election,n):e.election;return qv(t,{...e,sealedSince:f,election:y},n,r)}let l=e.sealedSince!==void 0||e.election!==
     void 0?r.add("election",Gv(t,e,d)):e,u=Vp(t,s,d,o,a),p=r.add("detection",u)??i??Vv(t,d,o);return p?af(t,l,n,p,r.nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:
     l},u.why)}function Hv(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=yi(n.ballot,[r,...ye(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
@@ -1047,7 +1049,7 @@ data:
     let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,l=R=>af(t,e,n,R,r.nextNumber),u=R=>h({failover:{...e,attempt:void 0}},R),p=of(t.now-e.sealedSince,
     e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${d.epoch} has no master`,p),again:100}),d.epoch===0){let R=Yv(t,e.sealedSince);return R?l(R):u("wa\
     iting for server 0 to start the new topology")}if(d.isWritable!==x(t))return l({reason:"phase-changed",afterMs:nf});let f=c?.master===s.ordinal?a:X(t,c?.master);
-    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!$n(i))return u("writing the promise to the volume");let m=[a,...ye(
+    if(f?.isPreparing)return u(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!jn(i))return u("writing the promise to the volume");let m=[a,...ye(
     t)],y=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:y?.preferred,prompt:y?.prompt,since:e.sealedSince},S=s.strict||o-(y?.votedAt??o)<Bv;if(y&&
     d.coordinator===t.agentId&&S){let R=ya(t,{...v,promises:yi(d,m)});if("choice"in R)return Kv(t,e,y,R)}let E={...d,sizes:df(t,a)},w=m.flatMap(({position:R,...ge})=>R?
     [{...ge,position:R,ballot:E}]:[]),P=ya(t,{...v,promises:w}),G=d.coordinator===""&&i.peers.some(R=>R.ballot.epoch<d.epoch);if("waitsFor"in P&&!c&&!G)return u(P.waitsFor);
@@ -1072,32 +1074,30 @@ data:
     t,n.ballot.epoch,i))return"the Sentinels have already promoted a server";let v=f.filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||ae(E,d))return!1;let w=O(
     E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the failover to the Sentinels, because ${Te(v)} has no agent`:void 0}function Jv(t,e,n){let r=_(
     t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||ae(s,t.now)?!1:s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function df(t,e){let n=[e,
-    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Oe(r,o));return s.length>0?s:[e.size]}var St=250,Zv=250,ew=1500,tw=500,va=1e3,nw=700,rw=5e3;function cf(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    ...Z(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Oe(r,o));return s.length>0?s:[e.size]}var vt=250,Zv=250,ew=1500,tw=500,va=1e3,nw=700,rw=5e3;function cf(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
     r.minReplicas===0)return h(e,"fencing is off in this topology");let a=b(t);if(!a)return h(Zs(e),"no server");if(a.role!=="master")return i.fenced?uf(e,"no longe\
     r master"):h(Zs(e),"not master");if(!n)return h(i.fenced?ff(e):Zs(e),"a switchover is in progress");if(i.fenced)return iw(t,e,a);let d=sw(t,a);if(d.replicas>=r.
     minReplicas)return h(Zs(e),"enough replicas confirm writes",wa);let{sentinelsRepliedAt:c}=o,l=wa,u="too few replicas confirm writes, but a majority of the Senti\
-    nels replies";if(c!==void 0&&s-c<St)return{memory:e,orders:[],needs:l,why:u,again:St-(s-c)};let p=o.unconfirmedSince??s,f=cw(t,p);return f>=N(r.sentinels.length)?
-    {memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,why:u,again:St}:s-p<Zv||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{
-    confirmed:0,sentinels:s-p,own:St},why:"too few replicas confirm writes; querying the Sentinels",again:50}:{...lf({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[
+    nels replies";if(c!==void 0&&s-c<vt)return{memory:e,orders:[],needs:l,why:u,again:vt-(s-c)};let p=o.unconfirmedSince??s,f=cw(t,p);return f>=N(r.sentinels.length)?
+    {memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,why:u,again:vt}:s-p<Zv||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{
+    confirmed:0,sentinels:s-p,own:vt},why:"too few replicas confirm writes; querying the Sentinels",again:50}:{...lf({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[
     g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"replicas-and-sentinel-majority-unreachable"})]}}function lf(t){return{...h(t,"isolated: writes are p\
     aused",ow),again:200}}function sw(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=tw)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<ew)return n;let o=e.
-    replicas.filter(({online:i,lagMs:a})=>i&&a<=va).length;return{askedAt:C(t)?.infoAt??-1/0,replicas:o}}var wa={confirmed:St,own:1e3},ow={own:200,sentinels:200};function iw(t,e,n){
+    replicas.filter(({online:i,lagMs:a})=>i&&a<=va).length;return{askedAt:C(t)?.infoAt??-1/0,replicas:o}}var wa={confirmed:vt,own:1e3},ow={own:200,sentinels:200};function iw(t,e,n){
     let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-va>=o).length,d=Math.max(o+1,s-va),c=_(t,d),l=c.answered===
     0||c.master===r.me&&(r.strict||!c.failoverInProgress),u=l&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,p=aw(t,d)>=N(r.sentinels.length),f=u!==void 0&&
     s-u>=rw&&!dw(t,d);return l&&p||f?uf(e,"no longer isolated"):lf({fence:{fencedAt:o,replicasConnectedSince:u},saved:e.saved})}function uf(t,e){return{...h(ff(t),e,
     wa),log:[g("fence-lifted")]}}function aw(t,e){let n=Math.max(nw,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=L(s,e);(o!==void 0&&!pf(o)&&o.heardMs<=
     n||!o&&Be(s)&&s.askedAt>=e)&&r++}return r}function dw(t,e){return[...t.sentinels.values()].some(n=>{let r=L(n,e);return r!==void 0&&pf(r)})}function pf({subjectivelyDown:t,
     objectivelyDown:e}){return t||e}function cw(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;
-    return n}function Zs(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function ff({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var re={agents:2e3};function Ut({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function vt({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function hr({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function wt({phase:t}){
+    return n}function Zs(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function ff({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var re={agents:2e3};function Ht({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function wt({plan:t},e){return e?.
+    role==="replica"&&!t.servers.includes(e.master)}function yr({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function bt({phase:t}){
     return t==="promoting"||t==="active"}function Ea({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Ra(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
     load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Ea(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function eo(t,e=Number.
-    NEGATIVE_INFINITY){return hr(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||wt(r.record)})}function mf(t){let{record:e,isSaving:n}=t.
+    NEGATIVE_INFINITY){return yr(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||bt(r.record)})}function mf(t){let{record:e,isSaving:n}=t.
     incarnation;return n?h(void 0,"writing the topology's phase to the volume",re):e?.phase==="receiving"?pw(t,e):lw(t)?F({phase:"active"},"volume-in-use"):e?uw(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?F({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",re)}function Aa({incarnation:t}){let e=[t.record,
-    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!wt(n))}function lw({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function uw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
 immutable: true
 ---
 apiVersion: v1
@@ -1114,77 +1114,79 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-agent-7b698a25
+  name: production-agent-3506194e
 data:
   agent.cjs.part2: |
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!bt(n))}function lw({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function uw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return F({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Aa(t))return h(void 0,"no data is expected",re);let i=eo(t);if(i.length>0)
     return ba(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return hf(
     t,e)??ba("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return F({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
-    r.unusedId},"proposed");let a=hr(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return ba(`the agents at ${a.join(" ")} have not accepted the ID o\
+    r.unusedId},"proposed");let a=yr(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return ba(`the agents at ${a.join(" ")} have not accepted the ID o\
     f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=Ge(s);return F({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function pw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(wt),o=s.length===hr(n).length,i=s.find(
-    ({id:d})=>d===e.id||o);if(i)return F(Ra(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[Ut(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&
+    writer:l},"all-members-agree")}function pw(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(bt),o=s.length===yr(n).length,i=s.find(
+    ({id:d})=>d===e.id||o);if(i)return F(Ra(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[Ht(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&
     JSON.stringify(a.load)!==JSON.stringify(e.load)?{...F({...e,load:a.load},"copying the load record"),log:[]}:hf(t,e)??h(void 0,"receiving",re)}function hf(t,e){let n=t.
     incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||eo(t).length>0)return;let[r,s]=[n.load??e.load,Ge([n,e])];return F({phase:"rece\
     iving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ba(t){return h(void 0,t,re)}function F(t,e){return{memory:void 0,orders:[{do:"save-i\
-    ncarnation",record:t}],needs:re,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var fw=5e3,mw=6e4;function yf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(mn,"no active server");if(n.isSaving)return h(
+    ncarnation",record:t}],needs:re,why:e,log:[g("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var fw=5e3,mw=6e4;function yf(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(hn,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return V(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    mn,"the master has an ID for its data set");let c=e.askingSince??r,l=Ie(t).map(i).find(Boolean),u=Ie(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<fw?h({askingSince:c},
-    "asking",re):{...F({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:mn}}if(!s.linkUp)return h(mn,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<mw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(mn,"querying the master",re);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?Ge([o,c]):o.writer;return{...F({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:mn}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var mn={};var gf=700,hw=5e3,yw=10;function Sf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!Xt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    hn,"the master has an ID for its data set");let c=e.askingSince??r,l=Ie(t).map(i).find(Boolean),u=Ie(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<fw?h({askingSince:c},
+    "asking",re):{...F({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:hn}}if(!s.linkUp)return h(hn,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<mw)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(hn,"querying the master",re);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,l=c?.phase==="active"?Ge([o,c]):o.writer;return{...F({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:hn}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var hn={};var gf=700,hw=5e3,yw=10;function Sf(t,e,n,r,s){let o=a=>h({lease:e,mustFence:!1},a);if(!Qt(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
     "master";if(gw(t,e)){let a=i&&r,d=a?[g("fenced",{reason:"lease-expired"})]:[];return{...h({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
     !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
     needs:{},why:a}}return e.refuses?{...h({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Sw(t,e,n,s)}function gw({results:t,
-    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Sw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:St},
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Sw(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:vt},
     c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>yw){let m={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return h(m,"the agent has just started or stalled;\
      waiting for the replicas to confirm a new write",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.sentinelsRepliedAt??-1/0),p=Math.
-    floor(gf-(i-u));if(u<=(e.verifiedAt??-1/0)||p<St)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
+    floor(gf-(i-u));if(u<=(e.verifiedAt??-1/0)||p<vt)return h({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
     verifiedAt:u,number:f,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:hw,number:f}],needs:d,why:"the lease is renewed"}}var vw=350,
-    ww=gf+200,bw=3e3,yr=50,Ew=10,Rw=200;function vf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
-    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?os+yr:vw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s<
+    ww=gf+200,bw=3e3,gr=50,Ew=10,Rw=200;function vf(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return h(e,"node loss detection is off in this topology");
+    let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?os+gr:vw,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s<
     o.renewedAt+d)return h({master:a,since:c},"the master is reachable",{lease:d});if(to(e))return h(e,"the master's node was reported as lost",wf);if(e.probeResult)
     return h(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<bw?h(e,"the master's lease is too new to be used for node loss detection"):Aw(
     t,e,a,s-o.renewedAt,n)}function Aw(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c===
     "done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=Rw).length;
     if(r>=ww&&l>=Ew)return{memory:{...e,declaredLostAt:i},orders:[],needs:wf,why:"the master's node is lost",log:[g("node-lost",{master:n,silentMs:Math.round(r),attempts:d.
-    length})],again:yr};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<yr)return{...h(e,u),again:yr-(i-p)};let f=s(),m=o.sentinels[o.
-    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:yr}}var wf={sentinels:50,
+    length})],again:gr};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<gr)return{...h(e,u),again:gr-(i-p)};let f=s(),m=o.sentinels[o.
+    servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,again:gr}}var wf={sentinels:50,
     own:50};function to({declaredLostAt:t}){return t!==void 0}var Mw=5e3,Ef=1500,xw=500;function Rf(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(no,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
     if(i>=r.since&&s-i<Mw)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(no,`${o.fault}`);let a=n&&Ow(t,n),d=o.there&&o.fault!==void 0&&
-    n?.choice?.position.epoch!==0;if(!n||!(Ot(n)&&!d||a!==void 0||!x(t)))return{...h(no,Ma,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-Ef);
+    n?.choice?.position.epoch!==0;if(!n||!(Pt(n)&&!d||a!==void 0||!x(t)))return{...h(no,Ma,{servers:200,sentinels:200}),again:200};let c=O(t.servers.get(a??""),s-Ef);
     if(a!==void 0&&o.snapshot&&!c&&s-r.since<xw)return{...h(no,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:Tw(t,c),
-    p=yt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
-    fault&&`damaged-file (${o.fault})`},m=[Ot(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",{},u)),{...h(
-    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Ma="there is no master yet",no={};function Ow(t,e){let n=Pt(e)?.master,r=W(t,n);if(r===void 0||
+    p=gt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,movedAside:o.
+    fault&&`damaged-file (${o.fault})`},m=[Pt(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",{},u)),{...h(
+    {startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Ma="there is no master yet",no={};function Ow(t,e){let n=Tt(e)?.master,r=W(t,n);if(r===void 0||
     n===e.ordinal)return;let s=O(t.servers.get(r),t.now-Ef);return X(t,n)?.isLeading||s?.role==="master"?r:void 0}var Pw=1e3,bf=50,Af="the master's backlog no longe\
     r has the missed writes. Raise replicationBacklog";function Mf(t){let e=b(t);return x(t)?e?.role==="master"?"the server stopped as the master":!e?.isOnDisk||e.loading||
     e.syncing||e.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client\
      had made the replica writable":Z(t).some(({server:r,canServe:s})=>r==="running"&&s)?void 0:"no other server kept running":"the topology was read-only"}function Tw(t,e){
-    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!yt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
+    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!gt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
     1<(e.backlogStart??1/0)&&(o=Af):o="the master has restarted, or has changed more than once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?
-    "nothing":void 0,whyFullSync:o}}function gr(t,e){return e!==void 0&&Je(t)&&b(t)?.linkDownMs===1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&
+    "nothing":void 0,whyFullSync:o}}function Sr(t,e){return e!==void 0&&Je(t)&&b(t)?.linkDownMs===1/0}function ro(t,e){let n=b(t);return e?.substitute==="nothing"&&
     e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function xf(t,e){let n=b(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(ro(t,
     e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has overwritten the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is\
      enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[g("full-sync-needed",{},Af)];return{...h({substitute:"nothing"},"receiving \
     a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:bf});let o=t.now-s>=Pw,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,
-    enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:bf}),orders:i}}var Of=100,hn=1e3,Tf=200,Iw=50,kw=1e4,_w=2,Nw=.7,Pf=2500;function If(t,e,n){let r=b(t);if(!r){let s=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,
+    enabledAt:t.now}:e;return{...h(a,"enabling the AOF",{own:bf}),orders:i}}var Of=100,yn=1e3,Tf=200,Iw=50,kw=1e4,_w=2,Nw=.7,Pf=2500;function If(t,e,n){let r=b(t);if(!r){let s=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,
     role:void 0,file:void 0};return h({maintenance:s,saved:e.saved},"no server is running",{own:Tf})}return r.role==="master"?Cw(t,e,r,n):Dw(t,e,r)}function Cw(t,{maintenance:e,
     saved:n},r,s){let o=[],{orders:i,holds:a}=kf(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("priority",{value:0,
     reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let p=s,f=d&&We(t)-d.at>=
-    hn*Nw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=kw,S=!d||
+    yn*Nw,m=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),y=d?.replicas.length!==m.length||m.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=kw,S=!d||
     d.epoch!==p||y||f&&r.changes!==d.changes||v,E=d?.epoch!==p||r.offset>d.offset;S&&E&&m.length>=t.plan.minReplicas&&(i.push({do:"mark",epoch:p,offset:r.offset,id:t.
     incarnation?.record?.id}),d={epoch:p,offset:r.offset,changes:r.changes+_w,replicas:m,at:t.now},c="master, position mark written")}let l={maintenance:{role:"mast\
-    er",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Lw(t)?Iw:hn;return{memory:l,orders:i,needs:{own:hn,sentinels:u},why:c,log:o}}function Lw({now:t,
+    er",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},u=Lw(t)?Iw:yn;return{memory:l,orders:i,needs:{own:yn,sentinels:u},why:c,log:o}}function Lw({now:t,
     plan:e,sentinels:n}){let r=L(n.get(e.nearest),t-Pf);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=L(s,t-Pf);return o!==void 0&&o.epoch<r.epoch})}function Dw(t,{
-    maintenance:e,saved:n},r){let s=[],o=r.linkUp&&!r.syncing&&!r.loading,a={own:o?hn:Tf,nearest:hn},{raisedAt:d}=e,c=n.restart?.substitute==="snapshot"&&!It(r,t.plan.
-    me),u=gr(t,n.restart)&&!c?{...r,isOnDisk:!0}:r,{orders:p,holds:f}=kf(t.plan,e,u,o);return o&&(t.promoteOrdered&&p.push({do:"forget-promote"}),r.priority===0&&(d===
-    void 0||We(t)-d>=hn/2)&&(p.push({do:"set-priority",value:Of}),s.push(g("priority",{value:Of,reason:"in-sync"})),d=t.now)),{memory:{maintenance:{role:"replica",file:f,
+    maintenance:e,saved:n},r){let s=[],o=r.linkUp&&!r.syncing&&!r.loading,a={own:o?yn:Tf,nearest:yn},{raisedAt:d}=e,c=n.restart?.substitute==="snapshot"&&!kt(r,t.plan.
+    me),u=Sr(t,n.restart)&&!c?{...r,isOnDisk:!0}:r,{orders:p,holds:f}=kf(t.plan,e,u,o);return o&&(t.promoteOrdered&&p.push({do:"forget-promote"}),r.priority===0&&(d===
+    void 0||We(t)-d>=yn/2)&&(p.push({do:"set-priority",value:Of}),s.push(g("priority",{value:Of,reason:"in-sync"})),d=t.now)),{memory:{maintenance:{role:"replica",file:f,
     raisedAt:d},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:p,needs:a,why:o?"replica in sync":"replica not in sync",log:s}}function kf({persistent:t},{file:e},n,r){
     let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],
     holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:["incomplete","outdated"].map(a=>({
-    do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Fw=2e3,$w={own:0,servers:0};function Ht({observed:t,nextNumber:e},n){let r=e();return{...qe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Fw=2e3,$w={own:0,servers:0};function Vt({observed:t,nextNumber:e},n){let r=e();return{...qe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
     r)]}}function Ce({observed:t,receivedAt:e},n,r){return t.now-e<Fw?qe({},r):k(n,r)}function qe(t,e){return{memory:t,orders:[],needs:$w,why:e,again:20}}function k({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}function _f(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return k(e,"This pod's topology has no 'backup'\
@@ -1201,28 +1203,28 @@ data:
     missed:r}}}function xa({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
     t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Df(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Oa({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function jw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[Ut(t)??-1]??"")?.record===
+    record??[])}function jw(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[Ht(t)??-1]??"")?.record===
     e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Ff(t,{id:e,phase:n}){return Oa(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Bw(t,e){
     let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Oa(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Ff(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
     phase===(o.isWritable?"active":"receiving")?i:void 0}function $f(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
     return k(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=O(C(n),o);if(!l||l.loading)return Ce(t,e,"The head is not running, \
-    or is loading its data.");let u=so(e.keys,Pa(r)||l.keys);return u||i===void 0?k(e,u):Ht(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    or is loading its data.");let u=so(e.keys,Pa(r)||l.keys);return u||i===void 0?k(e,u):Vt(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return qe(s,"keeping the dump");if(a!=="done")return k(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!V(r))return k(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...F({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function so(t,e){return fn({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Pa(t){return V(t)?t.load?.replaces?.keys:0}var Ww=2e3,Bf=1500;function Ta({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Wf(t,e){let{plan:n,now:r,server:s,
+    function so(t,e){return mn({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Pa(t){return V(t)?t.load?.replaces?.keys:0}var Ww=2e3,Bf=1500;function Ta({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Wf(t,e){let{plan:n,now:r,server:s,
     data:o,promoteOrdered:i}=t,a=S=>({...h(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
     "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
     holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=dl(n.
-    ordinal,n.servers.length,c),u=d?0:Ta(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Bf);if(S.answered<N(n.sentinels.length))return a(en(t,S.answered));c.
+    ordinal,n.servers.length,c),u=d?0:Ta(t),p=n.strict&&n.syncsWrites;if(!p&&x(t)){let S=_(t,r-Bf);if(S.answered<N(n.sentinels.length))return a(tn(t,S.answered));c.
     some(({isLeading:E})=>E)||(u=Math.max(u,S.epoch))}let f=r-s.since<Ww&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(p||f))return a(`this volume is new or has \
-    lost its record, so the agent needs a report from every other server. It is waiting for ${Te(l)}. ${Bn}`);let m=cl(c,u),y=[{do:"save-record",record:m}];i&&y.push(
+    lost its record, so the agent needs a report from every other server. It is waiting for ${Te(l)}. ${Wn}`);let m=cl(c,u),y=[{do:"save-record",record:m}];i&&y.push(
     {do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:y,log:[g("record-created",{epoch:m.term.epoch,reason:v})]}}
     function Uf(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Bf,d=o.term.master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=($=-1)=>$>i.epoch||d&&$===
     i.epoch;if(n.strict||!x(t))return jf;let l=_(t,a),u=is(t,l.master);if(!c(l.epoch)||l.epoch>=Sa||u===void 0)return L(t.sentinels.get(n.nearest),a)?jf:Uw;let p={sentinels:100,
     servers:100,own:100},f=W(t,u),{epoch:m}=l,y=l.votes>=N(n.sentinels.length)&&O(t.servers.get(f),a)?.role==="master",v=u!==n.ordinal&&e.peers.some(({term:$})=>$.epoch===
     m&&$.master===u);if(!y&&!v)return h(void 0,`the Sentinels report ${f} as master`,p);let[S,E]=[b(t),s.run];if(s.state==="running"&&!S)return h(void 0,"querying t\
-    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:rs(S),position:Cn(o,n.ordinal,{run:E,info:S})??Nn(o,n.ordinal,Hn(t))}:
+    he local server",p);let w=S?.master===f&&S.linkUp,P=S&&E!==void 0&&!w?{run:E,replicationId:rs(S),position:Ln(o,n.ordinal,{run:E,info:S})??Cn(o,n.ordinal,Vn(t))}:
     void 0,G={epoch:m,master:u,isWritable:!0,startOffset:0,lineage:o.term.lineage};return h({...o,promised:{...Pe,epoch:m},term:G,joinedWith:P},`adopting the master\
      ${f}`)}var jf=h(void 0,"the Sentinels report no newer master"),Uw=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Hw=100,Vw=500,Gw=1e3;function Hf(t,e,n,r,s){let{now:o,plan:i}=t,a=Yw(t,e),d=b(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(We(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
@@ -1233,29 +1235,29 @@ data:
     return X(t,e.master)?.isPreparing?"waiting for the master's promotion":W(t,e.master)===void 0?"the master's address is unknown":void 0}function Yw({now:t,realNow:e,
     plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Vw;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+Hw}}function Kw(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!It(e,s)&&!_a(t,e,n)}function zw(t,e,n){let r=Math.max(n,t.now-Gw),s=_(t,
+    pending:void 0,since:t+Hw}}function Kw(t,e,n){let{strict:r,me:s}=t.plan;return!r&&x(t)&&!kt(e,s)&&!_a(t,e,n)}function zw(t,e,n){let r=Math.max(n,t.now-Gw),s=_(t,
     r);return s.answered>=N(t.plan.sentinels.length)&&s.epoch<=e&&!as(t,r)}function ka(t,e){return t.pending===void 0&&Ia(e,t.role)}function Vf(t,e,n){let r=b(t);if(!(!r||
     r.loading||!ka(e,n)))return We(t)>=(e.since??1/0)&&_a(t,r,n)?r:void 0}function _a(t,e,n){return n.kind==="follower"?e.master===W(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":It(e,t.plan.me)}function Ia(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":kt(e,t.plan.me)}function Ia(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind==="follower"&&t.master===e.master}var Xw=100;function Gf(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ye(t);if(o.length<r.size&&ll(s,[...r.values()].map(({report:u})=>u)))return;
-    let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hi(i,a),c=u=>u.choice&&Fn(u.ballot,d),l=c(e)?
+    let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hi(i,a),c=u=>u.choice&&$n(u.ballot,d),l=c(e)?
     e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function qf(t,e,n,r,s){if(!n)return Jw(t,e,s);let{
     ballot:o,choice:i,record:a}=n,d=Zw(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",l=c?s.add("demotion",eb(t,n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?
     {...d,staysMaster:!0}:d,p=s.add("role",Hf(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?tb(t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",nb(t,n,e.scan,
-    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Nn(a,-1,Hn(t)).file});let y=s.add("adoption",Uf(t,n)),v=t.isSavingRecord?void 0:y??rb(t,n,u,f);v&&s.add("record",
-    sb(t,a,v));let S=ib(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&ka(p,u),P=i!==void 0&&Ot(n)&&(!f||ss(f,i.position)),G={ordinal:n.ordinal,
-    size:n.size,address:t.plan.me,server:S,canServe:ab(t,r),ballot:o,position:$n(n)&&Qw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
+    p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Cn(a,-1,Vn(t)).file});let y=s.add("adoption",Uf(t,n)),v=t.isSavingRecord?void 0:y??rb(t,n,u,f);v&&s.add("record",
+    sb(t,a,v));let S=ib(t),E=S!=="down"&&S!=="unresponsive",w=u.kind==="leader"&&S!=="down"&&ka(p,u),P=i!==void 0&&Pt(n)&&(!f||ss(f,i.position)),G={ordinal:n.ordinal,
+    size:n.size,address:t.plan.me,server:S,canServe:ab(t,r),ballot:o,position:jn(n)&&Qw(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:P?
     E:u.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:u.kind==="follower"&&ob(t,a)},{replaced:$}=l??{};return{ballot:o,choice:i,role:p,scan:m,replaced:$,isDeposed:c,report:Yf(
     G,e.report)}}function Qw(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function Jw(t,e,n){
     if(t.server.state==="absent")return e;n.add("recovery",Wf(t,n.nextNumber));let r=t.epochRecord?0:Ta(t),s=e.report?.ballot===Pe&&e.report.term.epoch===r,o={ordinal:t.
     plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:Pe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Jc,
     isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Pe,role:{},report:Yf(o,e.report)}}function Zw(t,e){let n=rl(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
-    return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||It(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
-    sealed",epoch:n.epoch,staysMaster:!1}}function eb(t,e,n){let{now:r,plan:s}=t;if(Ot(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Pt(e);if(!o||
+    return n;if(!x(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||kt(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
+    sealed",epoch:n.epoch,staysMaster:!1}}function eb(t,e,n){let{now:r,plan:s}=t;if(Pt(e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=Tt(e);if(!o||
     o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=_(t,i.at),c=a>=o.epoch&&d>=N(s.sentinels.length),
     l=r-i.at;if(!c&&l<Xw&&!i.hasRedirected){let p={sentinels:a>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:i},"waiting for the announcement",p),again:20}}let u={
     staysMaster:!1,replaced:{...i,hasRedirected:!0}};return{...h(u,"redirecting the clients"),again:10}}function tb(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{record:i,
-    ordinal:a}=e,{state:d,run:c}=t.server,l=Nn(i,a,Hn(t));if(d==="waiting")return xa(t,l);let u=Vf(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return xa(t,Cn(i,a,{run:c,
+    ordinal:a}=e,{state:d,run:c}=t.server,l=Cn(i,a,Vn(t));if(d==="waiting")return xa(t,l);let u=Vf(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return xa(t,Ln(i,a,{run:c,
     info:u})??l)}function nb(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.
     some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();return{...h({number:i,
     sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function rb(t,e,n,r){if(n.kind!=="sealed")return al(e);let{plan:s,server:o}=t,i=b(t),a=nl(
@@ -1265,7 +1267,7 @@ data:
     term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});
     let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{
     phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function ob(t,e){let[n,{run:r}]=[
-    b(t),t.server];return!n?.linkUp||r===void 0?!1:Cn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function ib(t){let{server:e,now:n,data:r}=t;return e.state===
+    b(t),t.server];return!n?.linkUp||r===void 0?!1:Ln(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function ib(t){let{server:e,now:n,data:r}=t;return e.state===
     "waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":pl(t)?We(t)<e.since?"loading":"down":t.busySince!==void 0?ds(t)?"busy":"unrespon\
     sive":ae(C(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function ab(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&b(t)?.isOnDisk===
     !1;return!e&&!s&&!t.isGatewayDown}function Yf(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var db=6e3,Kf=1e4,cb=500;function zf(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Xf,"no server");let a=Na(t,e),d=b(t),c=n!==void 0&&d?.
@@ -1277,50 +1279,50 @@ data:
      the other site is gone for good",pb="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Qf(t){
     let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:ye(t).some(({ballot:o})=>!o.isWritable)}function Jf(t){
     let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",re);if(!e||e.phase==="new"||n)return r;let s=fb(t,e),o=Ge([e,...s]);if(!o||o===e.
-    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===wt(e)||a&&V(d)?{...F({...e,writer:o},i),log:[]}:a?F(Ra(t,e,d),i):
+    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===bt(e)||a&&V(d)?{...F({...e,writer:o},i),log:[]}:a?F(Ra(t,e,d),i):
     F(Ca(e,o),i)}function fb(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
     d=s?.term.master??-1,l=ye(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Zf(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!mb(t,a.record)),s=Ge([e,...r.map(([,a])=>a.record)]),o=a=>!s||!wt(a)||s.role==="active"&&(a.writer?.
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!mb(t,a.record)),s=Ge([e,...r.map(([,a])=>a.record)]),o=a=>!s||!bt(a)||s.role==="active"&&(a.writer?.
     term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function mb({plan:t,epochRecord:e,isSavingRecord:n},r){
     return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function em(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !$t(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,ub),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    !jt(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,ub),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
     if(!(o>=r.since)&&!Ie(t).some(i=>O(t.servers.get(i),s-lb)))return{...h(e,pb,{servers:200}),again:100}}function tm(t){return t.order==="writer"||t.order==="allow\
-    -start"}function nm(t,e){return!(e.order==="writer"&&!$t(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
+    -start"}function nm(t,e){return!(e.order==="writer"&&!jt(e.writer))&&!t.observed.incarnation.isSite?k(e,"This pod's topology has no 'standbyOf'."):e.order==="wr\
     iter"?hb(t,e):k(e)}function hb(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(Hu(s,r.writer))return k(e);if(!Vu(s,r.writer))return k(e,"The role of \
     the topology was changed by another request.");if(V(r)&&o!=="fenced")return k(e,_s);let i=d=>({...F(d,`role-${o}`),memory:{}});if(r.phase==="active")return o===
-    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Ca(r,s));let a=$t(s)?n.isHead:o!=="active";return r.phase!=="r\
-    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?yb(t,e)??i({...Sr(n,r),writer:s}):r.load?.replaces?i(Ca(
+    "standby"?k(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Ca(r,s));let a=jt(s)?n.isHead:o!=="active";return r.phase!=="r\
+    eceiving"||!a?k(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?yb(t,e)??i({...vr(n,r),writer:s}):r.load?.replaces?i(Ca(
     r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function yb(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=O(C(n),r.command?.sentAt??
-    s);if(!(i?.master===o&&!i.loading))return r.command?qe(r,"detaching from the bridge"):!i||i.loading?Ce(t,e,"The head is not running, or is loading its data."):Ht(
+    s);if(!(i?.master===o&&!i.loading))return r.command?qe(r,"detaching from the bridge"):!i||i.loading?Ce(t,e,"The head is not running, or is loading its data."):Vt(
     t,a=>({do:"set-feeder",number:a}))}function Ca({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function Sr({epochRecord:t},e){let n=e.writer&&Gu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function vr({epochRecord:t},e){let n=e.writer&&Gu(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
     epoch,writer:n}}var gb=4e3,om="The head has no link to the feeder (the process that imports data).";function im(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
     return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=gb;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?k(i):{...h({},"promoting",{nearest:10}),
-    again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return k(i);if(!t.isHead&&Ut(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
+    again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return k(i);if(!t.isHead&&Ht(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
     riter"&&i.writer.migration))return qe({},"becoming the head");let c=Sb(t,s,r);if(c)return k(i,c);let l=wb({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
     i);return d&&l.orders[0]?.do!=="reply-to-feeder"?k(i,"The order timed out."):l}function Sb(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
     "record"||r.order==="promote"?vb(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:qu)}function vb(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
-     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>wt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=$t(s)?s:void 0,{servers:i}=t.plan,a=eo(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>bt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
+    import would replace.`;let{writer:s}=e,o=jt(s)?s:void 0,{servers:i}=t.plan,a=eo(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(V(e))return n.order==="attach"&&!n.discard?
     _s:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
     ndby, and only the other site's data set.";if(n.order==="promote"&&Gi(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Gi(s)}.`}function wb(t,e){
     if(tm(e))return nm(t,e);switch(e.order){case"attach":return bb(t,e);case"record":return Eb(t,e);case"promote":return Rb(t,e);case"restore":return _f(t,e);case"r\
-    eplace":return $f(t,e)}}function bb(t,e){let{record:n}=t;if($t(n.writer)&&!V(n))return rm(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    eplace":return $f(t,e)}}function bb(t,e){let{record:n}=t;if(jt(n.writer)&&!V(n))return rm(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return k(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
     state!=="loading"||o.source!==r)return lm(n,{source:r,state:"loading"});return am(t,e)??rm(t,e)}function am(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ie(n).filter(u=>!o.has(u)),a=O(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
     a.replicas.some(p=>p.address===u),c=Ie(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!V(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
     indexOf(c);return Ce(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function rm(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
-    command){let d=O(C(n),t.receivedAt);return!d||d.loading?Ce(t,e,"The head is not running, or is loading its files."):Ht(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
-    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?k(e,"The head did not accept REPLICAOF."):i==="done"&&vt(n,O(C(n),r.command.sentAt))?
+    command){let d=O(C(n),t.receivedAt);return!d||d.loading?Ce(t,e,"The head is not running, or is loading its files."):Vt(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
+    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?k(e,"The head did not accept REPLICAOF."):i==="done"&&wt(n,O(C(n),r.command.sentAt))?
     k(e):qe(r,"attaching")}function Eb(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(cm(r,e.load))===JSON.stringify(r))return am(t,e)??k(e);if(e.load.
     state==="complete"&&r.load?.state!=="complete"){let o=O(C(n),s);if(!o||!La(o))return Ce(t,e,om)}return lm(r,e.load)}function Rb(t,e){let{observed:n,record:r,memory:s,
     receivedAt:o}=t;if(r.load?.state!=="complete")return k(e,"The load is not complete.");if(!s.command){let l=O(C(n),o),u=l&&La(l)?sm(n,l,e.offset,o):om;if(u)return Ce(
-    t,e,u);let p=so(l?.keys??0,Pa(r));return p?k(e,p):Ht(t,f=>({do:"set-feeder",number:f}))}let i=O(C(n),s.command.sentAt);if(!i||vt(n,i))return qe(s,"detaching fro\
-    m the feeder");let a=sm(n,i,e.offset,o);if(a)return k(e,a);let d=Lf(n,r.load,dm(n,i,e.offset,o)),c=Sr(n,{...r,load:d,promotedOffset:e.offset});return{...F(c,"fe\
+    t,e,u);let p=so(l?.keys??0,Pa(r));return p?k(e,p):Vt(t,f=>({do:"set-feeder",number:f}))}let i=O(C(n),s.command.sentAt);if(!i||wt(n,i))return qe(s,"detaching fro\
+    m the feeder");let a=sm(n,i,e.offset,o);if(a)return k(e,a);let d=Lf(n,r.load,dm(n,i,e.offset,o)),c=vr(n,{...r,load:d,promotedOffset:e.offset});return{...F(c,"fe\
     eder-request"),memory:s}}function sm(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=dm(t,e,n,
     r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function dm(t,e,n,r){return Ie(t).filter(
     o=>{let i=O(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!La(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function La({
@@ -1330,7 +1332,7 @@ data:
     u())),o?.phase==="promoting"?r.add("promotion",Pb(u(),o)):o?.phase!=="active"&&r.add("phase",mf(u()));let p=r.add("feeder-order",im(u(),e.feederOrder,r.nextNumber));
     return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Tb(u(),o)),{feederOrder:p,feederLostAt:r.add("feeder",xb(l,e.feederLostAt))})}function pm({
     incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Aa({incarnation:t})}function Mb(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
-    function xb(t,e=t.now){let n=b(t);if(!t.isHead||!vt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Ab)return h(
+    function xb(t,e=t.now){let n=b(t);if(!t.isHead||!wt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Ab)return h(
     e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}
     var Ob=500;function Pb(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"waiting for a majority of the servers to record the promotion",re);if(t.promoteOrdered)
     return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(u=>u.record.phase==="active")||Ea(t,e.promotedIn))return F(
@@ -1338,8 +1340,8 @@ data:
     return!c||n.peers.size===0?s:F({...d,phase:"receiving",writer:l},"promotion-superseded")}function Tb(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||
     n.pending)return h(void 0,"not ordered");let s=O(C(t),r-Ob),o={...h(void 0,"promoting",{own:20}),again:20};if(Z(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)
     return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (th\
-    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(vt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
-    isPending:void 0};return F(Sr(t,{...e,writer:i}),"manual-promotion")}function fm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
+    e process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(wt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,
+    isPending:void 0};return F(vr(t,{...e,writer:i}),"manual-promotion")}function fm(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;
     let s=r?.term??ye(t).find(({isLeading:i})=>i)?.term,o=W(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,
     configEpoch:s.epoch}}}var Ib=1e3,kb=1e3,mm=3e4,_b=8,oo=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Nb();names=[];reasons=[];again=Ib;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
@@ -1393,7 +1395,7 @@ data:
     (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function iE(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&Z(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=L(a,s-nE);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
     d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Em({current:t},e){if(!(!t||t.phase==="preflight"||e.
-    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function vr({current:t,stopping:e}){return t?.pausedAt!==
+    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function wr({current:t,stopping:e}){return t?.pausedAt!==
     void 0||e!==void 0}function aE({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
     there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function vm(t,e,n,{own:r,hasVotes:s,
@@ -1429,52 +1431,52 @@ data:
     {report:s}=e.member;e.pause=Na(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",vf(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
     on",a={own:s,isFenced:e.saved.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",bm(t,e.switchover,a));let d=Gf(t,e.member);if(d&&s){let m={member:d,
     own:s,switchover:Em(e.switchover,s),isNodeLost:to(e.nodeLoss)},{failover:y,ballot:v,choice:S}=n.add("failover",sf(t,e.failover,m,n));e.failover=y,(v||S)&&(d={...d,
-    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=gr(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=qf(t,e.member,
+    ballot:v??d.ballot,choice:S})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0,l=Sr(t,e.saved.restart),u=ro(t,e.saved.restart);e.member=qf(t,e.member,
     d,{pausedAt:o,isStopping:c,isUnloaded:l,hasLostFile:u},n),e.start=n.add("start",em(t,e.start)??Rf(t,e.start,d));let{report:p}=e.member;if(!p)return;n.add("force\
     d-promotion",zp(t,p)),e.announcement=n.add("announcement",jp(t,e.announcement,p));let f=Bp(t,e.sentinelPromotion,p,r);e.sentinelPromotion=n.add("sentinel-promot\
     ion",f)}function pE(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.saved,seenAsMaster:!1,
-    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||vr(e.switchover);Object.assign(e,n.add("fence",cf(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
+    fenced:!1,restart:y&&{substitute:y}}}let i=o===!0||wr(e.switchover);Object.assign(e,n.add("fence",cf(t,{fence:e.fence,saved:e.saved},!i)));let a=!i&&!e.saved.fenced,
     {lease:d,mustFence:c}=n.add("lease",Sf(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.saved={...e.saved,fenced:!0}),e.pause=n.add("pause",zf(t,e.pause,fE(e),r));let l=e.
     pause.mayBePaused;l!==e.saved.paused&&(e.saved={...e.saved,paused:l});let u=s?.isLeading&&!l?s.term.epoch:void 0,p={maintenance:e.maintenance,saved:e.saved};Object.
-    assign(e,n.add("maintenance",If(t,p,u)));let f=n.add("restart",xf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:gr(
+    assign(e,n.add("maintenance",If(t,p,u)));let f=n.add("restart",xf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Sr(
     t,f),hasLostFile:ro(t,f),isStopping:e.switchover.stopping!==void 0};e.hang=n.add("hang",wl(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&
-    (e.incarnationId=n.add("incarnation-id",yf(t,e.incarnationId)))}function fE({switchover:t,member:e,saved:n}){return vr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
+    (e.incarnationId=n.add("incarnation-id",yf(t,e.incarnationId)))}function fE({switchover:t,member:e,saved:n}){return wr(t)?"switchover":e.isDeposed?"deposed":n.fenced?
     "fenced":void 0}function mE(t,e,n){if(!x(t)){let d=h(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.sentinel.state==="running"?{...d,
     orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",Hp(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.
     isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):hm(fm(t),r);Object.
     assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={isPatient:o,isMaster:i,isNodeLost:to(e.nodeLoss)};e.downAfter=n.add("down-after",hl(t,e.downAfter,
     a)),e.busyLoop=n.add("busy-loop",bl(t,e.busyLoop))}function hE(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(
     t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Ma)return n.reasonOf("start");if(!(!r&&
-    !wr(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function wr({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var yE=5e3;function Om(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-yE,n??t.server.since),
+    !br(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function br({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var yE=5e3;function Om(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-yE,n??t.server.since),
     o=We(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=N(t.plan.sentinels.length)}var gE=250,ao=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,stored:c}=e;
     this.nonce=e.randomId(),this.observed={mayReceive:o,mayRestore:i,isSite:a,isFormerSite:d,record:c,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:Ut(n),attached:vt(n,b(n)),lacksSentinel:r};
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:Ht(n),attached:wt(n,b(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
     uted."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),hasCurrentNonce:r},this.replyToFeeder=
     n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.startAllowedAt=this.now()),this.observed.
     pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,n.isSaving=!0,n.unusedId=r.randomId(),
     r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
-    watches.clear(),this.peers.clear(),r;for(let s of hr(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
+    watches.clear(),this.peers.clear(),r;for(let s of yr(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
     !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+gE),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;this.peers.set(e,{record:{phase:o,
-    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var yn=5e3,Ha=200,SE=3,gn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var gn=5e3,Ha=200,SE=3,Sn=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
     let o=this.isConnected?SE:this.reconnectDelay(r),i=()=>Math.max($e(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
-    if(n!==void 0&&e-Math.max(n,o??n)>=yn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
-    connectingSince!==void 0){let i=this.connectingSince+yn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+yn}reconnectDelay(e){return this.
+    if(n!==void 0&&e-Math.max(n,o??n)>=gn&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
+    connectingSince!==void 0){let i=this.connectingSince+gn;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+gn}reconnectDelay(e){return this.
     props.reconnectDelay?.(e)??Ha}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
-    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<yn))return this.connectingSince+
-    yn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
+    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<gn))return this.connectingSince+
+    gn}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
-    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<yn){this.props.changed();return}}else
+    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<gn){this.props.changed();return}}else
     r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=vE(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function vE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var br=Number.NEGATIVE_INFINITY;function Pm(){return{contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:br}}function Tm(){return{
-    contact:"unknown",askedAt:br,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:br,vote:void 0,replicas:void 0,replicasAt:br}}var wE=50,bE=10,EE=50,RE=200,AE=500,ME=2e3,xE=1e3;function OE({state:t,since:e},n,r){return t==="waiting"?AE:t==="running"&&r-e<ME?bE:n===void 0||r-n<xE?EE:RE}var co=class{constructor(e){
+    function vE(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var Er=Number.NEGATIVE_INFINITY;function Pm(){return{contact:"unknown",askedAt:Er,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:Er}}function Tm(){return{
+    contact:"unknown",askedAt:Er,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Er,vote:void 0,replicas:void 0,replicasAt:Er}}var wE=50,bE=10,EE=50,RE=200,AE=500,ME=2e3,xE=1e3;function OE({state:t,since:e},n,r){return t==="waiting"?AE:t==="running"&&r-e<ME?bE:n===void 0||r-n<xE?EE:RE}var co=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),this.all=
     [...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
@@ -1490,12 +1492,12 @@ data:
     POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Im(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
     Im(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&
     (s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Pm();this.servers.set(e,a);let d=n.
-    hasServer&&e===n.me,c=new gn({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{
+    hasServer&&e===n.me,c=new Sn({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{
     connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.
     props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});
-    return new gn({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.
+    return new Sn({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,reconnectDelay:a=>this.
     localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Tm();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;
-    return new gn({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??
+    return new Sn({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??
     (d?wE:Ha)})}localDelay(e){return OE(this.ownProcess,this.goneSince,e)}};function Im(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var lo=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Al(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
     return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}},TE=800,
     uo=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.within!==
@@ -1523,7 +1525,7 @@ data:
     clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.
     peers.awaitsLocalReply)?this.poll(e):this.runOnce()}},IE=3e4,kE=200,Va=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){
     if(e===void 0)return;let r=this.now();this.map.set(e,n),this.at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=kE&&r-o<IE)break;this.at.delete(s),this.map.delete(
-    s)}this.changed()}};var Vt=require("node:fs/promises"),km=require("node:http"),go=require("node:path");var NE=6e4,CE=5e3,LE=500,fo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    s)}this.changed()}};var Gt=require("node:fs/promises"),km=require("node:http"),go=require("node:path");var NE=6e4,CE=5e3,LE=500,fo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
     this.dueAt&&(this.dueAt=$e(e,this.aheadMs===void 0?CE:NE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
     e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=DE(r,s);let o=Math.abs(this.aheadMs??0)>=oa;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
@@ -1533,14 +1535,14 @@ data:
     return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=M((0,go.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
     o=Number(r),i=this.status?.isLowered,a=o<=s-$E;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,this.status?.isLowered&&!i&&n(g("memory-limi\
     t-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}},jE=/^replaced-|\.(damaged|incomplete|torn)$/,
-    ho=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Vt.statfs)(
+    ho=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.measure(),this.measuring}async measure(){let e=await(0,Gt.statfs)(
     this.folder).catch(()=>{}),n=await BE((0,go.join)(this.folder,"redis"));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:n},this.measuring=void 0}};
-    async function BE(t){let e=(await(0,Vt.readdir)(t).catch(()=>[])).filter(n=>jE.test(n)).sort();return{names:e,bytes:await _m(t,e)}}async function _m(t,e){let n=0;
-    for(let r of e){let s=(0,go.join)(t,r),o=await(0,Vt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await _m(s,await(0,Vt.readdir)(s).catch(()=>[])):o?.size??0}return n}
+    async function BE(t){let e=(await(0,Gt.readdir)(t).catch(()=>[])).filter(n=>jE.test(n)).sort();return{names:e,bytes:await _m(t,e)}}async function _m(t,e){let n=0;
+    for(let r of e){let s=(0,go.join)(t,r),o=await(0,Gt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await _m(s,await(0,Gt.readdir)(s).catch(()=>[])):o?.size??0}return n}
     var WE=250,UE=3e3,yo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+UE,this.connect()}context;address;downAt;connect(){(0,km.request)(
     {...this.address,path:Wl,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),WE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var Sn=require("node:crypto"),Cm=require("node:events"),vo=require("node:net");var HE=200,VE=1e3,GE=4e3,qE=16384,YE=256,Nm=16,KE=/^[0-9a-f]{32}$/,So=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new H(
-    Tt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){this.server=(0,vo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=YE,await(0,Cm.once)(
+    ()=>this.connect(),WE).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var vn=require("node:crypto"),Cm=require("node:events"),vo=require("node:net");var HE=200,VE=1e3,GE=4e3,qE=16384,YE=256,Nm=16,KE=/^[0-9a-f]{32}$/,So=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new H(
+    It);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){this.server=(0,vo.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=YE,await(0,Cm.once)(
     this.server.listen({port:this.props.port,host:e}),"listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){
     for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.
     detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.broadcast(""),os).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(
@@ -1551,34 +1553,34 @@ data:
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
     Ga=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
-    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Sn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
+    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,vn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=Tt,this.silentMs>GE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `)}heartbeat(){this.silentMs+=It,this.silentMs>GE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
     `);if(this.buffer=n.pop(),this.buffer.length>qE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(KE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
-    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Sn.timingSafeEqual)(
+    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,vn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
     `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Nm){let i=Array.from({length:Nm},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Sn.createHmac)("sha256",i).update(o).digest("base64url"))}};function zE(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,vn.createHmac)("sha256",i).update(o).digest("base64url"))}};function zE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||
     !e(r))throw new Error("the report is invalid");return n}var XE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],QE=1e3,JE=1e4,wo=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new me({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
     QE:JE,r=$e(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),$e(e,n))}};
     function Lm(t,e){let{settings:n,plan:r}=t,s=Oi(t,r.hasSentinel?n.local:r.nearest);return new wo(s,XE,e)}function Dm(t,e){let{settings:n,plan:r,memberNames:s}=t;
-    return new wo(ke(t,n.local,"lease-events"),[In],o=>{ZE(o,r.servers,s)&&e()})}function ZE(t,e,n){let[,r,s]=t;return r===In&&typeof s=="string"&&e.includes(n.canonical(
+    return new wo(ke(t,n.local,"lease-events"),[kn],o=>{ZE(o,r.servers,s)&&e()})}function ZE(t,e,n){let[,r,s]=t;return r===kn&&typeof s=="string"&&e.includes(n.canonical(
     s))}var Fm=require("node:fs"),qa=require("node:path");var bo="switchover.json";function $m(t,e){let n=(0,qa.join)(t,bo),r=(0,Fm.existsSync)(n)?M(n):void 0;if(r!==void 0)try{ee(n);let s=JSON.parse(r);return Number.isSafeInteger(
     s.unixMs)?{...Ya(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Ya(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
     Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Eo(t,e){let n={...e,
-    unixMs:Date.now()};return Tr((0,qa.join)(t,bo),JSON.stringify(n))}var jm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Bm(t){let e=o=>fe(t,o,0),n=(o,i)=>fe(Jo(t.
+    unixMs:Date.now()};return Ir((0,qa.join)(t,bo),JSON.stringify(n))}var jm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Bm(t){let e=o=>fe(t,o,0),n=(o,i)=>fe(Jo(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&r(/^db\d+$/,"expires")>0,keys:r(
     /^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_last_write_status")==="err",hasAofRewriteFailed:t.
     get("aof_last_bgrewrite_status")==="err",hasSnapshotFailed:t.get("rdb_last_bgsave_status")==="err",counters:{commands:e("total_commands_processed"),commandSeconds:r(
     /^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hits"),misses:e("keyspace_misses"),evictedKeys:e(
     "evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmdstat_subscribe","rejected_calls"),"maxmemory-cli\
-    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Hm=6e4,Wm=Hm+1e4,Um=5e3,eR=500,vn=1500,tR=["SET",Mt,"","XX"],Ka=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
+    ents":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e("rejected_connections")}}}var Hm=6e4,Wm=Hm+1e4,Um=5e3,eR=500,wn=1500,tR=["SET",xt,"","XX"],Ka=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.
     counters,o=s!==void 0&&r.commands<s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=
     o?[]:this.baselines.filter(i=>n-i.at<Wm),n-(this.baselines.at(-1)?.at??-1/0)>=Um&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.
     at>Wm)return;let{at:n,workload:r}=this.latest,s=this.baselines.findLast(i=>n-i.at>=Um)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?bp(s.counters,
@@ -1586,38 +1588,38 @@ data:
     this.servers=n;this.shouldAcceptWrites=r}context;servers;shouldAcceptWrites;history=new Ka;refusal;changedUsers=[];firstPermissions=new Map;readings=new H(Hm);refreshing;refreshedAt=-1/0;tick(e){
     return this.link?(this.readings.startIfDue(e)&&this.read(),this.readings.due):1/0}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
     eR?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...jm],vn);
+    let e=this.servers.link(this.context.plan.me);return e?.connectedSince===void 0?void 0:e}async read(){let e=this.link&&await this.link.request(["INFO",...jm],wn);
     if(e?.kind!=="reply")return;let n=Bm(Ae(String(e.reply)));n.maxClients>0&&this.history.add(n,this.context.clock.now()),await this.readUsers()}async readUsers(){
-    let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],vn);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.
+    let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],wn);if(r?.kind!=="reply"||!J(r.reply))return;let s=r.reply.
     map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(_c));this.changedUsers=(o?[]:je(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
     i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
     firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
     get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new me(ke(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(tR,vn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
+    this.context.settings.local,"test-write")),n=await e.request(tR,wn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
     n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Me(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],vn),[n]=e?.kind==="reply"?bs(nn(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var nR=["failover-completed","promotion-announced"],Ao=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    "LIST"],wn),[n]=e?.kind==="reply"?bs(rn(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};var nR=["failover-completed","promotion-announced"],Ao=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
     name:e,fields:n}){nR.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
     e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Vm=5e3,rR=1e4,sR=100,oR=1e3,Mo=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
     passwords:l,sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new fs(e);let{servers:f,sentinels:m}=this.transport,y=new Ms(s.dataDir);this.lifecycle=new Ds(
     e,y,n,()=>this.driver.peers.isLocalConnected,()=>this.filesChanged());let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.
-    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:G,sentinelState:$}=this.lifecycle;this.recordFile=new un(s.dataDir);let R={agentId:(0,Gm.randomBytes)(8).
+    lifecycle.poll(w);let P=this.lifecycle.loadState(),{data:G,sentinelState:$}=this.lifecycle;this.recordFile=new pn(s.dataDir);let R={agentId:(0,Gm.randomBytes)(8).
     toString("hex"),epochRecord:this.recordFile.read(),server:v.process,sentinel:S.process,data:G,sentinelState:$,promoteOrdered:!1},ge=new Ns(e,te=>this.executor.enqueueWrite(
     "save-incarnation",te));this.driver=new po({host:this,plan:o,transport:this.transport,observed:R,savedMemory:P,incarnation:ge});let{peers:Re,results:Jh}=this.driver,
     ud=new Os(e,m,Re.sentinels,R.agentId),Zh=new vs(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let ey=new ws(e,v,S,te=>E.
     prepareStart(this.lifecycle.data,te),te=>this.lifecycle.started(te));this.restartSnapshot=new Fs(e,f,this.lifecycle),this.executor=new xs(e,f,ud,ey,y,Jh,Zh,()=>this.
     lifecycle.readData(),te=>Re.expireServer(te),this.restartSnapshot),this.passwordRotations=gp(e).map(te=>new Ws(e,te,this.transport,Re.sentinels,ud));let pd=()=>S.
-    process.state==="running",xr=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new hs(e,a,this.transport,pd,xr),this.userPasswordRotation=d&&new Us(
-    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=Np(e,m,pd,xr)),o.hasServer&&(this.clockSkew=new fo(e,f),this.memoryLimit=new mo(e,s.memory,
-    v),this.workload=new Ro(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ys(e,this.transport,{lastView:()=>Re.sentinels.get(o.nearest)?.view,killSentinel:xr,
+    process.state==="running",Or=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new hs(e,a,this.transport,pd,Or),this.userPasswordRotation=d&&new Us(
+    e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=Np(e,m,pd,Or)),o.hasServer&&(this.clockSkew=new fo(e,f),this.memoryLimit=new mo(e,s.memory,
+    v),this.workload=new Ro(e,f,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ys(e,this.transport,{lastView:()=>Re.sentinels.get(o.nearest)?.view,killSentinel:Or,
     downAfter:()=>this.memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),wasWritable:()=>{b(this.observed)?.
     role==="replica"&&(this.driver.observed.divergedRun=this.observed.server.run)},overridesAof:()=>E.isConverting||this.mayLackData,log:te=>this.log(te)});let ty=[
-    this.peerNetwork,Lm(e,()=>Re.expireNearest()),Xt(o)&&o.hasServer&&Dm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new ns(
+    this.peerNetwork,Lm(e,()=>Re.expireNearest()),Qt(o)&&o.hasServer&&Dm(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new ns(
     s,l,u,p),this.renewal,s.gatewayPort!==void 0&&new Ss(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.workload,o.hasServer&&new Ps(v,s.memory,()=>this.memory.
     saved.seenAsMaster),this.settingsGuard,s.snapshots&&new zs(e,E,f,()=>b(this.observed)?.loading===!1,te=>this.executor.enqueueWrite("convert-data",te)),yc(s.runDir)&&
-    new qr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:xr,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=ty.filter(te=>!!te)}context;whenDecided;clock;counters=new Ao;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new H(
+    new qr(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:Or,reapplyRole:()=>this.driver.reapply("role")})];this.tasks=ty.filter(te=>!!te)}context;whenDecided;clock;counters=new Ao;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;workload;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;restartSnapshot;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new H(
     rR);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
     r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Om(this.
@@ -1626,7 +1628,7 @@ data:
     i=>s(i,e.peerPort).host),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.driver.
     reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.
     gateway=new yo(this.context,{host:r,port:s})),this.observed.epochRecord&&this.executor.enqueueWrite("open-record",()=>this.recordFile.prepare()),this.peerNetwork.
-    start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(gt(n))}stop(){return this.restartSnapshot.finish().catch(({message:e})=>this.log(
+    start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(St(n))}stop(){return this.restartSnapshot.finish().catch(({message:e})=>this.log(
     g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new H(sR)};try{(0,xo.watch)(
     e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(Ji)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
     this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(
@@ -1638,23 +1640,23 @@ data:
     count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),
     this.counters.role(O(n,e.now-Vm)?.role)}this.whenDecided()}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.memory,s=e.fenced||n.current!==void 0||
     r.isDeposed;return b(this.observed)?.role==="master"&&!s}get mayLackData(){return this.memory.saved.restart!==void 0||!b(this.observed)||Je(this.observed)}get isChangingMaster(){
-    let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Vm);return r||n.switchover.current!==void 0||wr(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
+    let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Vm);return r||n.switchover.current!==void 0||br(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
     this.lifecycle.poll(n);let s=(0,xo.existsSync)((0,za.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=$m(r,e.realNow)??e.
-    switchover;let o=M((0,za.join)(r,"promote"));e.promoteOrdered=o!==void 0,e.acceptsEmpty=o==="--empty"}};var Ym=require("node:crypto"),Po=require("node:fs"),Er=require("node:path");var qm="cli-password.",iR=6e4;function Km(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    switchover;let o=M((0,za.join)(r,"promote"));e.promoteOrdered=o!==void 0,e.acceptsEmpty=o==="--empty"}};var Ym=require("node:crypto"),Po=require("node:fs"),Rr=require("node:path");var qm="cli-password.",iR=6e4;function Km(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=aR(t,e,r);for(let{path:a,modifiedAt:d}of zm(t.runDir,new RegExp(`^${qm}`)))Date.now()-d>iR&&ee(a);let o=(0,Er.join)(t.runDir,`${qm}${(0,Ym.randomUUID)()}`);
-    Rt(o,`${s??""}
+    tics":"default"),s=aR(t,e,r);for(let{path:a,modifiedAt:d}of zm(t.runDir,new RegExp(`^${qm}`)))Date.now()-d>iR&&ee(a);let o=(0,Rr.join)(t.runDir,`${qm}${(0,Ym.randomUUID)()}`);
+    At(o,`${s??""}
     `);let i=[...dR(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function aR(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:je(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Se((0,Er.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return Oo(t,e);let a=r&&xt.find(c=>c===n);if(a)return xe(Oo(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Se((0,Rr.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
+    let i=r?.default!=="closed";if(n==="default"&&i)return Oo(t,e);let a=r&&Ot.find(c=>c===n);if(a)return xe(Oo(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
     iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Oo({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
     "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=ue.load(n,Se(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function dR(t,e){let n=$r(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function dR(t,e){let n=jr(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
     s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=zm(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
-    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,Er.join)(o.path,K[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function zm(t,e){return(0,Po.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Er.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Po.statSync)(n,{throwIfNoEntry:!1})?.
+    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,Rr.join)(o.path,K[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
+    ey",i("key")]}function zm(t,e){return(0,Po.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Rr.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Po.statSync)(n,{throwIfNoEntry:!1})?.
     mtimeMs??0}))}var Io=require("node:os"),ed=require("node:timers/promises");var Qm=require("node:crypto"),Jm=require("node:net"),Zm=require("node:path");async function eh(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=To(t),d=(p,...f)=>De({...p,tls:a},f,2500,ve),c=async(p,f)=>Xa(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...j(t,"agent",lR(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Hr(m.reply):
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...j(t,"agent",lR(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?Zt(m.reply):
     void 0;return y?{...Xa(p,i,await d(y,"PING")),master:Jd(y)}:Xa(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
     void 0?[]:n.map(p=>c(p,Xl)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}function Xa(t,e,n){let r=(0,Jm.isIP)(t)===0?t.replace(
     /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Me(n)}}function lR({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
@@ -1662,7 +1664,7 @@ data:
     throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function th(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,
     usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===""?[]:je(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,Zm.join)(
     o,u))].map(u=>{let{value:p,fault:f}=Se(u);if(p===void 0)throw new Error(`A new pod could not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(
-    u=>ue.load(s,{},u)),l=new Yt(s,o,i);return{acceptedFor:await uR(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
+    u=>ue.load(s,{},u)),l=new Kt(s,o,i);return{acceptedFor:await uR(t,i,e),isCurrent:d.includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(
     u=>l.hashesOf(u).length>1)}}async function uR(t,e,n){let{local:r,hasServer:s,hasSentinel:o,redisPort:i,sentinelPort:a}=t,d=To(t),c=new Set;for(let l of[...s?[i]:
     [],...o?[a]:[]]){let u=async(f,m)=>{let y=await De({host:r,port:l,tls:d},["AUTH",f,m],2500,ve);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith(
     "WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Me(y)}.`)},p=l===a&&await u("default",(0,Qm.randomUUID)());for(let f of p?e:
@@ -1674,13 +1676,13 @@ data:
     nostics",Oo(t,e))},s=ft.open(r,{limits:ve,setup:[["CLIENT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,nh);if(i.kind!=="reply")
     throw new Error(Me(i));return i.reply})}finally{s.close()}}async function mR(t){let e=await sh(t);await(0,ed.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([sh(
     t),t("SLOWLOG","GET",String(pR)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=fe(n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!ah.test(l)&&!c.endsWith(`:${n.get("\
-    master_port")}`),d=nn(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await yR(
+    master_port")}`),d=rn(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await yR(
     t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:bs(d).slice(0,fR),readers:Za(d.map(Ql).filter(({bytes:c})=>c>0))}}async function sh(t){
     let e=Ae(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.startsWith("errorstat_")||hR.test(n)))}var hR=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
     async function yR(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),v=m!==void 0&&typeof y=="number"?{name:Qa(m),bytes:y}:
     void 0;return{command:p,key:v,ms:c/1e3,ageSeconds:n-d,host:Ci(u)}});return Promise.all(i)}async function oh(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=nn(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||xt.some(d=>d===i);return!o||a||ah.
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=rn(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Ot.some(d=>d===i);return!o||a||ah.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
     s("age-seconds"))}})}var gR=200,ch=5,SR=1e3,ih=120;async function vR(t,e,n){let r=[...Zo(e)].map(([a,d])=>({db:a,keys:d})),s=new Ja,o=performance.now()+n,i=!0;for(let[
     a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let l="0";do{let u=performance.
@@ -1690,93 +1692,93 @@ data:
     "number")return;let s=wR(n),o=this.patterns.size<SR||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
     1,bytes:a+r}),r<=(this.largest[ch-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Qa(n));this.largest=Za([...d,{db:e,name:Qa(n),bytes:r}])}get result(){
     let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:Za(e)}}};function Za(t){
-    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,ch)}var sd=require("node:fs"),Ar=require("node:path");var Rh=require("node:fs/promises"),Gt=require("node:path");var ko=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(_e+Is)),this.checksum=
+    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,ch)}var sd=require("node:fs"),Mr=require("node:path");var Rh=require("node:fs/promises"),qt=require("node:path");var ko=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(_e+Is)),this.checksum=
     ph([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Is).toString("latin1")),n=e?this.last.subarray(
     0,-Is):this.last;if(n.at(-_e-1)!==Y.end&&!e)throw new D("the dump is truncated");bR(n.subarray(-_e),ph([n.subarray(0,-_e)],this.checksum))}};function bR(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new D("the dump is damaged: its checksum does not match")}var ER=0x95ac9329ac4bc9b5n,Rr=8,wn=new Int32Array(Rr*256),bn=new Int32Array(
-    Rr*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^ER:e>>1n;wn[t]=Number(e>>32n),bn[t]=Number(e&0xffffffffn)}for(let t=256;t<Rr*256;t++){
-    let[e,n]=[wn[t-256],bn[t-256]];wn[t]=e>>>8^wn[n&255],bn[t]=(n>>>8|e<<24)^bn[n&255]}function lh(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function uh(t,e,n){
+    every(r=>r===0)&&!t.equals(e))throw new D("the dump is damaged: its checksum does not match")}var ER=0x95ac9329ac4bc9b5n,Ar=8,bn=new Int32Array(Ar*256),En=new Int32Array(
+    Ar*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^ER:e>>1n;bn[t]=Number(e>>32n),En[t]=Number(e&0xffffffffn)}for(let t=256;t<Ar*256;t++){
+    let[e,n]=[bn[t-256],En[t-256]];bn[t]=e>>>8^bn[n&255],En[t]=(n>>>8|e<<24)^En[n&255]}function lh(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function uh(t,e,n){
     return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function ph(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Rr<=o.length;i+=Rr){let a=n^lh(o,i),d=r^lh(o,i+4);n=uh(bn,a,d),r=uh(wn,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^bn[a],r=r>>>8^wn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var RR=6,AR=255;function*fh(t){let e=RR;for(;e<t.length&&t[e]!==AR;){let{value:n,size:r}=MR(t,e);yield n,e+=r+xR(r)}}function MR(t,e){let n=t[e],r=(o,i)=>({value:t.
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Ar<=o.length;i+=Ar){let a=n^lh(o,i),d=r^lh(o,i+4);n=uh(En,a,d),r=uh(bn,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^En[a],r=r>>>8^bn[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var RR=6,AR=255;function*fh(t){let e=RR;for(;e<t.length&&t[e]!==AR;){let{value:n,size:r}=MR(t,e);yield n,e+=r+xR(r)}}function MR(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new D(`invalid listpack element pref\
-    ix ${n}`)}function xR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var mh="vectorset";function OR(t){return JSON.stringify(t.toString("utf8",0,200))}function PR(t,e,n){return new Qn(`${t.name} cannot hold the key ${OR(e)}: it ${n}\
+    ix ${n}`)}function xR(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var mh="vectorset";function OR(t){return JSON.stringify(t.toString("utf8",0,200))}function PR(t,e,n){return new Jn(`${t.name} cannot hold the key ${OR(e)}: it ${n}\
     . Delete or convert the key, or use the source's engine.`,e)}function hh(t,e,n){if(!(t.modules.filter(s=>s===mh==(e===mh)).length>0))throw n?PR(t,n,`has the mod\
-    ule type ${e}`):new Qn(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
+    ule type ${e}`):new Jn(`${t.name} cannot load global module data (such as search indexes) of type ${e}. Use an image that has the module, or drop that data on t\
     he source.`)}function*TR(t,e){let n=yield*t.byte();switch(n){case Y.database:return{database:yield*t.length()};case Y.expiresMs:return{expiresAt:yield*t.time()};case Y.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case Y.idle:return{idle:yield*t.length()};case Y.frequency:return{frequency:yield*t.byte()};case Y.function:
     return{library:yield*t.string()};case Y.sizes:return yield*at(t,2),{};case Y.slotInfo:return yield*at(t,3),{};case Y.aux:return yield*t.skipString(),yield*t.skipString(),
-    {};case Y.moduleData:{let r=yield*Sh(t);return e&&hh(e,r),yield*vh(t),{}}default:throw new on(`opcode ${n}`)}}var gh=16,td=8,IR=new Set([A.string,A.hashZipmap,A.
+    {};case Y.moduleData:{let r=yield*Sh(t);return e&&hh(e,r),yield*vh(t),{}}default:throw new an(`opcode ${n}`)}}var gh=16,td=8,IR=new Set([A.string,A.hashZipmap,A.
     listZiplist,A.setIntset,A.sortedSetZiplist,A.hashZiplist,A.hashListpack,A.sortedSetListpack,A.setListpack]);function*kR(t,e){if(IR.has(e))return yield*t.skipString();
     if(xu.includes(e))return yield*NR(t,e,(n,r)=>r);switch(e){case A.list:case A.set:case A.listQuicklist:return yield*nd(t,yield*t.length());case A.hash:return yield*nd(
-    t,2*(yield*t.length()));case A.sortedSetAsText:return yield*bt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case A.sortedSet:
-    return yield*bt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case A.listQuicklist2:return yield*bt(t,function*(){yield*t.length(),yield*t.skipString()});default:
-    throw new on(`value type ${e}`)}}function*bt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*at(t,e){for(let n=e;n>0;n--)yield*t.length()}function*nd(t,e){
+    t,2*(yield*t.length()));case A.sortedSetAsText:return yield*Et(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case A.sortedSet:
+    return yield*Et(t,function*(){yield*t.skipString(),yield*t.skip(8)});case A.listQuicklist2:return yield*Et(t,function*(){yield*t.length(),yield*t.skipString()});default:
+    throw new an(`value type ${e}`)}}function*Et(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*at(t,e){for(let n=e;n>0;n--)yield*t.length()}function*nd(t,e){
     for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var _R="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Sh(t){
     let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>_R[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*vh(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new D(
-    `invalid tag ${e} in a module's data`)}function*NR(t,e,n){yield*nd(t,2*(yield*t.length())),yield*at(t,3),e>=A.stream2&&(yield*n(A.stream2,at(t,5))),yield*bt(t,()=>CR(
-    t,e,n)),e>=A.stream4&&(yield*n(A.stream4,LR(t)))}function*CR(t,e,n){yield*t.skipString(),yield*at(t,2),e>=A.stream2&&(yield*n(A.stream2,at(t,1))),yield*bt(t,function*(){
-    yield*t.skip(gh+td),yield*t.length()}),yield*bt(t,function*(){yield*t.skipString(),yield*t.skip(td),e>=A.stream3&&(yield*n(A.stream3,t.skip(td))),yield*yh(t)}),
-    e>=A.stream5&&(yield*n(A.stream5,yh(t)))}function*yh(t){let e=yield*t.length();return yield*t.skip(gh*e),e>0}function*LR(t){yield*at(t,2),yield*bt(t,function*(){
-    yield*t.skipString(),yield*bt(t,function*(){yield*t.skipString(),yield*at(t,2)})}),yield*at(t,2)}var DR=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];
+    `invalid tag ${e} in a module's data`)}function*NR(t,e,n){yield*nd(t,2*(yield*t.length())),yield*at(t,3),e>=A.stream2&&(yield*n(A.stream2,at(t,5))),yield*Et(t,()=>CR(
+    t,e,n)),e>=A.stream4&&(yield*n(A.stream4,LR(t)))}function*CR(t,e,n){yield*t.skipString(),yield*at(t,2),e>=A.stream2&&(yield*n(A.stream2,at(t,1))),yield*Et(t,function*(){
+    yield*t.skip(gh+td),yield*t.length()}),yield*Et(t,function*(){yield*t.skipString(),yield*t.skip(td),e>=A.stream3&&(yield*n(A.stream3,t.skip(td))),yield*yh(t)}),
+    e>=A.stream5&&(yield*n(A.stream5,yh(t)))}function*yh(t){let e=yield*t.length();return yield*t.skip(gh*e),e>0}function*LR(t){yield*at(t,2),yield*Et(t,function*(){
+    yield*t.skipString(),yield*Et(t,function*(){yield*t.skipString(),yield*at(t,2)})}),yield*at(t,2)}var DR=[A.valkeyHashWithTtls,A.hashWithTtls,A.hashListpackWithTtls];
     function*FR(t,e,n){let r=e===A.valkeyHashWithTtls?0:yield*t.time();if(e===A.hashListpackWithTtls)return $R(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===A.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===A.hashWithTtls)
     n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function $R(t,e){let n=[...fh(t)];if(n.length%3!==0)throw new D("a hash has\
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var rd=class extends Jn{*skipString(){yield*(yield*this.
-    peek())===jR?this.string():super.skipString()}},jR=195;async function wh(t,e){let n=new rd,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Wi(yield*n.take(Xn));
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var rd=class extends Zn{*skipString(){yield*(yield*this.
+    peek())===jR?this.string():super.skipString()}},jR=195;async function wh(t,e){let n=new rd,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Wi(yield*n.take(Qn));
     let a=0;for(let d=yield*n.peek();d!==Y.end;d=yield*n.peek())d>=Y.lowest?a+=yield*BR(n,d):(yield*WR(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});if(e-
     n.position>1+_e)throw new D("the end marker is not at the end")}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.next().done)break;return r}catch(a){
-    if(!(a instanceof D||a instanceof on))throw a;return s}}function*BR(t,e){if(e!==Y.sizes)return yield*TR(t),0;yield*t.skip(1);let n=yield*t.length();return yield*t.
+    if(!(a instanceof D||a instanceof an))throw a;return s}}function*BR(t,e){if(e!==Y.sizes)return yield*TR(t),0;yield*t.skip(1);let n=yield*t.length();return yield*t.
     length(),n}function*WR(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===A.module?(yield*Sh(t),yield*vh(t)):DR.includes(n)?yield*FR(t,n,{field:()=>{}}):
     yield*kR(t,n),t.position-e===3)throw new D("the dump is filled with zeros")}var bh=Buffer.from(`\r
-    *`);async function Ah(t,e,n){let{base:r,increments:s,position:o,fault:i}=await dn(t,"",e),a=await UR(r),d=await VR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
+    *`);async function Ah(t,e,n){let{base:r,increments:s,position:o,fault:i}=await cn(t,"",e),a=await UR(r),d=await VR(t.path,s,n),c=[...i===void 0?[]:[`Damage: ${i}\
     .`],...a.report,...d.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not show how up to date they\
-     are."],l=us({base:or,increments:[ir]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,Gt.join)(u,or),Eh(a)),await Q((0,Gt.join)(u,
-    ir),Eh(d)),await Q((0,Gt.join)(u,Ze),l)}}}async function*Eh({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:He(e.path,e)}async function UR(t){if(t===void 0)
-    return{pieces:Bi(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Gt.basename)(t),{size:n}=await(0,Rh.stat)(t);if(await HR(
+     are."],l=us({base:ir,increments:[ar]});return{report:c,isDamaged:i!==void 0||!a.isIntact,async write(u){await Q((0,qt.join)(u,ir),Eh(a)),await Q((0,qt.join)(u,
+    ar),Eh(d)),await Q((0,qt.join)(u,Ze),l)}}}async function*Eh({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:He(e.path,e)}async function UR(t){if(t===void 0)
+    return{pieces:Bi(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,qt.basename)(t),{size:n}=await(0,Rh.stat)(t);if(await HR(
     t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0};let r=He(t,{start:0,end:await ps(t)}),{end:s,keys:o,announcedKeys:i}=await wh(
     r,n);if(o===0)return{pieces:Bi(),report:[`${e}: MISSING: all keys.`]};let a=Buffer.concat([Buffer.of(Y.end),Buffer.alloc(_e)]),d=s+a.length===n?`all ${o} keys a\
     re readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases afte\
     r byte ${s}.`;return{pieces:[{path:t,start:0,end:s},a],report:[`${e}: ${d}`]}}async function HR(t,e){let n=new ko(Buffer.alloc(_e));for await(let r of He(t,{start:0,
     end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof D)return!1;throw r}}async function VR(t,e,n){let r=[],s=[],o=!1;for(let i of e){let{name:a,size:d,
-    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,Gt.join)(t,a),y=n?c.slice(0,1):await GR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
+    readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}=i,m=(0,qt.join)(t,a),y=n?c.slice(0,1):await GR(m,i),v=o?[]:y.filter(w=>w.start<w.end);for(let w of v){let P=w.
     start>0&&c.includes(w);r.push(...P?[iu]:[],{path:m,...w})}let S=Math.max(d,f+p),E=[{end:0},...v].map((w,P)=>({start:w.end,end:v[P]?.start??S})).filter(w=>w.start<
     w.end&&w.end-w.start!==Rs.length);for(let w of E)s.push(`${a}: MISSING: the writes in bytes ${w.start} to ${w.end} of ${S}.`);u&&!l?s.push(`${a}: ALTERED: the c\
     hecksum does not match, so at least one write is wrong.`):E.length===0&&s.push(`${a}: intact.`),o||=n&&E.length>0}return{pieces:r,report:s}}async function GR(t,{
     readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.entries()){let a=n&&await qR(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function qR(t,e){
-    let n=new sn(void 0);for(let r=e.start;r<e.end;){let s=await rn(t,{start:r,end:e.end},bh);if(s===void 0)break;let o=s+bh.length-1,{end:i,lastCommand:a,invalidAt:d=e.
-    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var YR=3e3;async function dt({local:t,agentPort:e}){return Fc({host:t,port:e,path:"/status?refresh",timeout:YR})}var KR=1e3,zR=["INFO","replication","persistence","keyspace"];async function Oh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=jt(t.dataDir),a=i?.phase===
-    "receiving"||i?.phase==="promoting";a&&await ZR(t,e==="--incomplete");let d=new un(t.dataDir).read()===void 0,c=await dt(t).then(S=>Kr(S).isCandidate,()=>!1),l=_r(
+    let n=new on(void 0);for(let r=e.start;r<e.end;){let s=await sn(t,{start:r,end:e.end},bh);if(s===void 0)break;let o=s+bh.length-1,{end:i,lastCommand:a,invalidAt:d=e.
+    end}=await n.scan(t,{start:o,end:e.end},!1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var YR=3e3;async function dt({local:t,agentPort:e}){return Fc({host:t,port:e,path:"/status?refresh",timeout:YR})}var KR=1e3,zR=["INFO","replication","persistence","keyspace"];async function Oh(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=Bt(t.dataDir),a=i?.phase===
+    "receiving"||i?.phase==="promoting";a&&await ZR(t,e==="--incomplete");let d=new pn(t.dataDir).read()===void 0,c=await dt(t).then(S=>Kr(S).isCandidate,()=>!1),l=Nr(
     t);if(!l)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let u=t.passwordFile,p=u===void 0?ue.
-    none():ue.load(r,Se(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=eA(t,l),m=[];for(let[S,E]of Lr(t,l).
-    servers.entries()){let w=await XR(t,f(E,o),p),P=Qt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
-     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?Br(w):void 0})}let y=(0,sd.existsSync)((0,Ar.join)(n,"redis.waiting"));if(!a&&!y&&
+    none():ue.load(r,Se(u));if(!p)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let f=eA(t,l),m=[];for(let[S,E]of Dr(t,l).
+    servers.entries()){let w=await XR(t,f(E,o),p),P=Jt(w);if(P?.role==="master"&&!d&&!c)throw new Error(`${E} is master, so there is nothing to promote. To move the\
+     master, run 'cdkrs switchover'.`);m.push({name:`server ${S}`,keys:P&&!P.loading?Wr(w):void 0})}let y=(0,sd.existsSync)((0,Mr.join)(n,"redis.waiting"));if(!a&&!y&&
     !c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");a||await JR(t,
-    e==="--empty");let v=a?"":QR(m,t.ordinal);return q((0,Ar.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function XR(t,e,{
+    e==="--empty");let v=a?"":QR(m,t.ordinal);return q((0,Mr.join)(n,"promote"),e??""),g("promote",{pod:s},`: requested.${v} Follow the log of this pod's agent`)}async function XR(t,e,{
     used:n,accepted:r}){for(let s of r===void 0?[n]:[n,r]){let o={...e,...j(t,"agent",s)},i=await De(o,zR,KR,ve);if(i.kind!=="denied")return i.kind==="reply"?String(
-    i.reply):""}return""}function QR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?fn(
+    i.reply):""}return""}function QR(t,e){let n=t[e],[r]=t.toSpliced(e,1).toSorted((o,i)=>(i.keys??-1)-(o.keys??-1));if(!n||!r)return"";let s=n.keys===0&&r.keys?mn(
     {kept:n,destroyed:r}):void 0;if(s)throw new Error(`Nothing was done. ${s}`);return` ${qp({kept:n,destroyed:r}).replace(`
     `,". ").replace(/ +/g," ")}.`}async function JR(t,e){let{memory:n,known:r}=JSON.parse(await dt(t).catch(()=>"{}")),{report:s}=n?.member??{},o=Object.values(r?.agents??
-    {}).map(u=>u.report),i=s&&ma(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new Bt(t.dataDir,t.persistent,t.snapshots),
+    {}).map(u=>u.report),i=s&&ma(s,o,!0);if(i)throw new Error(`Nothing was done. ${i}`);if(s?.server==="recovering")return;let a=new Wt(t.dataDir,t.persistent,t.snapshots),
     {position:d}=s??{},c=d||!t.persistent?void 0:await a.read("",void 0);if(c?vi(c):d?.isUnreadable)throw new Error("Nothing was done, because this server's data fi\
-    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!yt(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
+    les cannot be read. To recover their data, see the runbook 'A damaged data file'.");if(!(!(c?!gt(c):d?.epoch===0)||e))throw new Error("Nothing was done, because\
      this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.")}async function ZR(t,e){let{incarnation:n}=JSON.parse(await dt(
     t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||t.ordinal!==
     r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error("A \
     mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'mig\
     rateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
-    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function eA(t,e){let{tls:n,runDir:r,local:s}=t;if(!n)return On(
-    t,void 0,e);let{value:o,fault:i}=pt(n.dir,lt(t,n));if(!o)throw new Error(`tls: ${i}. Nothing was done.`);return On(t,new Kt({tls:n,runDir:r,local:s},o),e)}var Mh=[
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function eA(t,e){let{tls:n,runDir:r,local:s}=t;if(!n)return Pn(
+    t,void 0,e);let{value:o,fault:i}=pt(n.dir,lt(t,n));if(!o)throw new Error(`tls: ${i}. Nothing was done.`);return Pn(t,new zt({tls:n,runDir:r,local:s},o),e)}var Mh=[
     "--apply","--stop-at-damage"];async function Ph(t,e,n){let r=e.find(m=>!Mh.includes(m));if(r!==void 0)throw new Error(`salvage has no option '${r}'. Use ${Mh.join(
-    " or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new Bt(s,i,a),c=jt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await tr(s):d.damagedSource();
+    " or ")}.`);let{dataDir:s,runDir:o,persistent:i,snapshots:a}=t,d=new Wt(s,i,a),c=Bt(s)?.id,{data:l}=await d.read("",void 0,c),u=l.there?await nr(s):d.damagedSource();
     if(!u)throw new Error("This server has no data files, so there is nothing to salvage.");let p=await Ah(u,c,e.includes("--stop-at-damage"));l.repair==="shortened"&&
     l.fault===void 0&&n("MISSING: the last writes, which were lost with the end of a file.");for(let m of p.report)n(m);if(!e.includes("--apply"))return n("Nothing \
-    was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await xh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await xh(t)),q((0,Ar.join)(
+    was changed. With --apply, this server becomes the master.");let{isUnreadable:f}=await xh(t);(p.isDamaged||f)&&(await d.stageSalvaged(p.write),await xh(t)),q((0,Mr.join)(
     o,"promote"),f?"--empty":""),n("The server will become the master with this data. Follow the log of this pod's agent.")}async function xh(t){let{memory:e}=JSON.
-    parse(await dt(t)),{report:n}=e?.member??{};if(!((0,sd.existsSync)((0,Ar.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.choice||!n.ballot.
+    parse(await dt(t)),{report:n}=e?.member??{};if(!((0,sd.existsSync)((0,Mr.join)(t.runDir,"redis.waiting"))&&n?.server==="stopped")||!n.position||n.choice||!n.ballot.
     isWritable)throw new Error("Nothing was done, because this server is not waiting for a master. If the topology has a master, the server syncs from it. Otherwise\
     , delete this pod, and run the command again.");return n.position}var Ih=require("node:crypto"),kh=require("node:path"),_h=require("node:timers/promises");async function Nh(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ih.randomUUID)(),
     o=(0,kh.join)(t.runDir,bo);if(!Eo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
@@ -1787,24 +1789,24 @@ data:
     stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Dh=require("node:timers/promises");function T(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ee(t,e,n){return{...T(t,e,n),type:"counter"}}function od(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
     ([a,d,c=""])=>`${t}${r}${c}${nA(a)} ${d}`)]).join(`
     `)}
-    `}function Et(t){return t?1:0}function nA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${rA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function rA(t){return t.
+    `}function Rt(t){return t?1:0}function nA(t){let e=Object.entries(t).map(([n,r])=>`${n}="${rA(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function rA(t){return t.
     replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var No=5e3,id=["redis","sentinel","master","replica"],ad={reason:"the topology is receiving data",certain:!0};function Ch(t,e,n,r){let s=e.incarnation?.record?.
-    phase;if(s==="receiving"||s==="promoting")return sA(t,e);if(t==="sentinel")return qt(aA(e,r));let o=qt(iA(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
+    phase;if(s==="receiving"||s==="promoting")return sA(t,e);if(t==="sentinel")return Yt(aA(e,r));let o=Yt(iA(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.
     contact==="refused"};if(t!=="redis")return t==="master"?dA(e,n,r):cA(e,r)}function sA(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&oA(e))return;
-    if(t!=="redis")return ad;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:qt(`the server does not reply (${s})`)}function oA(t){let{contact:e,
-    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(gl(n)||yt(t))}function iA({plan:t,
+    if(t!=="redis")return ad;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Yt(`the server does not reply (${s})`)}function oA(t){let{contact:e,
+    info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(gl(n)||gt(t))}function iA({plan:t,
     servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.
     contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>No)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loadi\
     ng data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to \
     its master ${s.master}`}function aA({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.
     contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>No?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:
-    r.view.master===""?"the Sentinel reports no master":void 0}function dA(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return En("the server \
-    is a replica");if(e.saved.fenced)return En("the master is isolated, and its writes are paused");if(vr(e.switchover))return En("a switchover is in progress");if(e.
-    member.isDeposed)return En("another master is being elected");let s=_(t,n-No),o=N(r.sentinels.length);if(s.answered<o)return qt(`${s.answered} of ${r.sentinels.
-    length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return qt("the Sentinels report two masters");if(s.master!==r.me)return En(`the Sentinels \
-    report ${s.master} as master`);if(!(s.votes>=o))return qt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function cA(t,e){let{
-    plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return En("the server is the master");let s=_(t,e-No).master;return s===r.master?void 0:qt(`the rep\
-    lica replicates from ${r.master}, but the Sentinels report ${s} as master`)}function En(t){return{reason:t,certain:!0}}function qt(t){return t===void 0?void 0:{
+    r.view.master===""?"the Sentinel reports no master":void 0}function dA(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return Rn("the server \
+    is a replica");if(e.saved.fenced)return Rn("the master is isolated, and its writes are paused");if(wr(e.switchover))return Rn("a switchover is in progress");if(e.
+    member.isDeposed)return Rn("another master is being elected");let s=_(t,n-No),o=N(r.sentinels.length);if(s.answered<o)return Yt(`${s.answered} of ${r.sentinels.
+    length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return Yt("the Sentinels report two masters");if(s.master!==r.me)return Rn(`the Sentinels \
+    report ${s.master} as master`);if(!(s.votes>=o))return Yt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function cA(t,e){let{
+    plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return Rn("the server is the master");let s=_(t,e-No).master;return s===r.master?void 0:Yt(`the rep\
+    lica replicates from ${r.master}, but the Sentinels report ${s} as master`)}function Rn(t){return{reason:t,certain:!0}}function Yt(t){return t===void 0?void 0:{
     reason:t,certain:!1}}var lA=3e4,uA={reason:"the pod does not accept clients yet",certain:!1};function Fh(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
     agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>lA?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
     hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=Ch(d,c.observed,c.memory,t.now()),u=s.find(p=>p.of===(d==="sentinel"?d:"redis"));
@@ -1813,7 +1815,7 @@ data:
     d,r);return mA({observed:c,memory:l,decision:u,counters:p,clock:t,facts:f,waiting:e.reasons,now:t.now()})},status(){let d=i();if(!d)return{version:Yr,waiting:e.
     all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:f,waiting:m}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no password",v=Lh(d,r);return{
     version:Yr,conditions:aa(v),workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(m),fenced:l.saved.fenced,
-    isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:wr(l),why:{...p,password:y,staleVotes:d.staleVotes?.why},transition:o,
+    isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:br(l),why:{...p,password:y,staleVotes:d.staleVotes?.why},transition:o,
     ...s.length>0&&{listeners:Object.fromEntries(s.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,settingChanges:v.
     settingChanges,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}var pA={reason:"GatewayDown",message:"\
     the gateway, through which clients connect, is down."};function Lh(t,e){let{observed:n,memory:r,workload:s,clock:o}=t,i=b(n),a=s?.refusal??(n.isGatewayDown?pA:void 0),
@@ -1832,19 +1834,19 @@ data:
     ([c,l])=>[{decision:c},l])),T("certificate_expires_timestamp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),T("resi\
     dent_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function hA(t,e){return od("redis_sentinel_agent_",[jh(),...Wh([...t].map(Uh(e)))])}
     function jh(){return T("build_info","Always 1. The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function yA(t){return[T("phase",
-    "1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volume.",ks.map(e=>[{phase:e},Et(t?.phase===e)])),T("load_failed","Wheth\
-    er importing the topology's data has failed.",Et(t?.phase==="receiving"&&t.load?.state==="failed"))]}function gA(t){let e=new Map(aa(t).map(({type:n,reason:r})=>[
+    "1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volume.",ks.map(e=>[{phase:e},Rt(t?.phase===e)])),T("load_failed","Wheth\
+    er importing the topology's data has failed.",Rt(t?.phase==="receiving"&&t.load?.state==="failed"))]}function gA(t){let e=new Map(aa(t).map(({type:n,reason:r})=>[
     n,r]));return T("condition","Whether the condition in the type label is true for this pod. If so, the reason label names the cause.",ia.map(([n])=>[{type:n,reason:e.
-    get(n)??""},Et(e.has(n))]))}function SA({usedMemory:t,maxmemory:e,clients:n,counters:r}){return[T("server_memory_used_bytes","Memory that counts towards maxmemo\
+    get(n)??""},Rt(e.has(n))]))}function SA({usedMemory:t,maxmemory:e,clients:n,counters:r}){return[T("server_memory_used_bytes","Memory that counts towards maxmemo\
     ry.",t),T("server_maxmemory_bytes","The maxmemory setting of the server.",e),T("server_clients","Number of connections that count towards maxclients.",n),Ee("se\
     rver_commands_total","Number of commands that the server has executed.",r.commands),Ee("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),
     Ee("server_cpu_seconds_total","CPU time of the server's main thread.",r.cpuSeconds),Ee("server_errors_total","Number of error replies.",r.errors),Ee("server_evi\
     cted_keys_total","Number of keys evicted because of maxmemory.",r.evictedKeys),Ee("server_clients_disconnected_total","Number of clients that the server has dis\
     connected or rejected, by the limit that was exceeded.",qs.map(s=>[{limit:s},r[s]]))]}function vA({observed:t,counters:e,facts:n,now:r}){let{volume:s,clockAheadMs:o,
-    memoryLimit:i}=n,a=O(C(t),r-$h);return[T("server_up","Whether the server of this pod replies.",Et(a!==void 0)),T("server_role","1 if this pod's server has the r\
-    ole in the role label, otherwise 0.",[[{role:"master"},Et(a?.role==="master")],[{role:"replica"},Et(a?.role==="replica")]]),T("server_master_since_timestamp_sec\
+    memoryLimit:i}=n,a=O(C(t),r-$h);return[T("server_up","Whether the server of this pod replies.",Rt(a!==void 0)),T("server_role","1 if this pod's server has the r\
+    ole in the role label, otherwise 0.",[[{role:"master"},Rt(a?.role==="master")],[{role:"replica"},Rt(a?.role==="replica")]]),T("server_master_since_timestamp_sec\
     onds","Unix time at which this agent first observed the server of this pod as master.",Co(e.masterSince)),T("server_link_up","Whether the replica is connected t\
-    o its master.",Et(a?.role==="replica"&&a.linkUp)),T("server_offset_bytes","The replication offset of the server.",a?.offset),...wA(t,a),Ee("server_unresponsive_\
+    o its master.",Rt(a?.role==="replica"&&a.linkUp)),T("server_offset_bytes","The replication offset of the server.",a?.offset),...wA(t,a),Ee("server_unresponsive_\
     total","Number of times that the server was unresponsive for at least half a second.",e.silences),T("server_longest_unresponsive_seconds","The longest period fo\
     r which the server was unresponsive.",e.longestSilenceMs/1e3),T("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Pos\
     itive if it is ahead.",Co(o)),T("server_memory_limit_bytes","Memory limit of the server container.",i?.limit),T("volume_size_bytes","Size of the data volume.",s?.
@@ -1856,13 +1858,13 @@ data:
     ng_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function bA({decision:t,waiting:e,now:n}){let r=[...e];
     return t?.waiting&&r.push(["server",t.waiting]),r.map(Uh(n))}function Uh(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Co(t){
     return t===void 0?void 0:t/1e3}var Lo=require("node:crypto");function dd(t,e){return(0,Lo.createHmac)("sha256",e).update(t).digest("hex")}function Hh(t,e,n){return dd(`switchover ${t} ${e}`,n)}
-    function cd(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Lo.timingSafeEqual)(n,r)}function Vh(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var EA=200,RA=vn+100;function Gh({port:t,bind:e,endpoints:n,longPolls:r}){let s=a=>xA(a,n.incarnation(),r),o=({request:a})=>TA(a,n.switchover()),i=()=>({status:200,
-    body:Rc(n.status()),contentType:"application/json"});return Lc({port:t,host:gt(e),signedPost:{[cn]:s,[Sm]:o},get:{[cn]:s,"/livez":()=>Jr(n.livez()),"/startedz":()=>Jr(
+    function cd(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Lo.timingSafeEqual)(n,r)}function Vh(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var EA=200,RA=wn+100;function Gh({port:t,bind:e,endpoints:n,longPolls:r}){let s=a=>xA(a,n.incarnation(),r),o=({request:a})=>TA(a,n.switchover()),i=()=>({status:200,
+    body:Rc(n.status()),contentType:"application/json"});return Lc({port:t,host:St(e),signedPost:{[ln]:s,[Sm]:o},get:{[ln]:s,"/livez":()=>Jr(n.livez()),"/startedz":()=>Jr(
     n.startedz()),"/readyz":a=>AA(a,n),"/metrics":()=>n.refresh(EA).then(()=>Dc(n.metrics())),"/status":({query:a})=>a.has("refresh")?n.refresh(RA).then(i):i()}})}function AA({
     query:t},e){let n=id.find(r=>r===t.get("of"));return n?Jr(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${id.join(", ")}, got '${t.get("of")??""}'`}}
     var MA=2e3;async function xA({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
     POST")return OA(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,MA,t.socket),Zr(s.status)}async function OA(t,{driver:e,
-    passwords:n}){if(Number(t.headers["content-length"])>nr)return{status:413,body:`The request body must not exceed ${nr} bytes.`};try{let{text:r,value:s}=await Cs(
+    passwords:n}){if(Number(t.headers["content-length"])>rr)return{status:413,body:`The request body must not exceed ${rr} bytes.`};try{let{text:r,value:s}=await Cs(
     t);if(!PA(r,String(t.headers[qi]),n))return{status:401,body:"The signature is invalid. Sign the request body with the topology's password."};let o=Zu(s),i=await new Promise(
     a=>e.submit(o,a));return i.refusal!==void 0?{...Zr(i),status:409}:{...Zr(i),status:i.phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is \
     invalid: ${r.message}.`}}}function PA(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==void 0);return(s.length===0?[""]:s.flatMap(i=>[i,xe(i,"replication")])).
@@ -1874,55 +1876,55 @@ data:
     promise:s,resolve:o}=Vh(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await ti(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};function qh(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Hd(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
     e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wc(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Yh=require("node:events"),Kh=require("node:net");function zh(t){let e=t("master");return e?t("replica")?e===ad?"receiving":e.certain?"none":"unsure":"replica":"master"}var kA=5e3,_A=2e3,NA=1024,CA=/^\n{1,64}$/,
     Fo=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,Kh.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=_A,await(0,Yh.once)(r.listen({port:e,host:gt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),kA).unref(),
+    s=>this.accept(s));r.maxConnections=_A,await(0,Yh.once)(r.listen({port:e,host:St(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),kA).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
     if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>NA?e.destroy():e.write(`${this.lastSent}
     `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>CA.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var Mr=require("node:net");var LA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},DA=22,FA=3e5,$A=4,jA=511,$o=class{constructor(e){this.props=e;this.limits=
+    `)}};var xr=require("node:net");var LA={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},DA=22,FA=3e5,$A=4,jA=511,$o=class{constructor(e){this.props=e;this.limits=
     {...LA,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/$A)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Mr.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:FA},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,xr.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:FA},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:jA,host:gt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(B(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:jA,host:St(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(B(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
     props,r=new ld(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
     close(),await this.tryToOpen())}engineListens(){return this.probing??=BA(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function BA({host:t,
-    plain:e}){return new Promise(n=>{let r=(0,Mr.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
+    plain:e}){return new Promise(n=>{let r=(0,xr.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
     !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ld=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===DA?s:r,a=(0,Mr.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===DA?s:r,a=(0,xr.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
     destroySoon()})}};var WA="usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login \
-    | test-password | diagnose SCAN_MS]",Rn;async function UA(t){let e=Dp(process.env);if(t.length===0)return HA(e);if(t[0]==="connect"){let n=await eh(e,t.slice(1));
+    | test-password | diagnose SCAN_MS]",An;async function UA(t){let e=Dp(process.env);if(t.length===0)return HA(e);if(t[0]==="connect"){let n=await eh(e,t.slice(1));
     process.stdout.write(`${JSON.stringify(n)}
     `,()=>process.exit(0));return}if(t[0]==="switchover")return jo(()=>Nh(e,t.slice(1)));if(t[0]==="salvage")return Ph(e,t.slice(1),console.log);if(t[0]==="cli-logi\
     n")return jo(async()=>Km(e,t.slice(1)));if(t[0]==="test-password")return jo(()=>th(e,(0,Xh.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return jo(()=>dh(e,Number(
     t[1])||0));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(`${WA}, got '${t.join(" ")}'`);t[0]==="promot\
     e"?pe(await Oh(e,t[1])):process.stdout.write(await dt(e))}async function jo(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.
-    exitCode=1}}async function HA(t){Xc(t,pe);let e=new _o,n=new kr(()=>e.realNow()),r=new Do,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new ho(t.dataDir):void 0,
-    a=Fh(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>Rn);await Gh({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Fo(
+    exitCode=1}}async function HA(t){Xc(t,pe);let e=new _o,n=new _r(()=>e.realNow()),r=new Do,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new ho(t.dataDir):void 0,
+    a=Fh(e,n,{start:s,volume:i,listeners:o,transition:t.tls?.transition?.stage},()=>An);await Gh({port:t.agentPort,bind:t.bind,endpoints:a,longPolls:r});let d=new Fo(
     ()=>zh(a.readyz));t.hasServer&&await d.serve(t.rolePort,t.bind);let c=()=>pc({settings:t,waiting:Re=>n.set("agent",Re)}),l=t.tls&&await c();l&&hc(t,l),s.hasNames=
-    !0;let u=await Xo(t,t.passwordFile,"passwords",n),p=await $d(t,u,n),f=await jd(t,n),m=l??await c();await Or(()=>hd(t.dataDir),{delayMs:1e3,onError:({message:Re})=>n.
-    set("agent",Re,"error")}),n.clear("agent");let v=Lr(t,m),S=qh(t,v),E=bc(t,m,v,Gr(t.runDir)),w=On(t,f,m),{usersDir:P,passwordsDir:G}=t,$=P===void 0?void 0:new Yt(
-    G,P,je(t)),R=new ts(t,u,$);await Xu(t.dataDir,pe),Rn=new Mo({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
-    userPasswords:$,clock:e,log:pe,changed:()=>Rn?.changed()},n,()=>{r.recheck(),d.update()}),pe(g("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
-    "server":""}${t.hasSentinel?" sentinel":""}`})),await Rn.start(),o.push(...VA(t,Rn));for(let Re of o)Re.start();let ge=await vc({settings:t},m);pe(g("addresses-\
+    !0;let u=await Xo(t,t.passwordFile,"passwords",n),p=await $d(t,u,n),f=await jd(t,n),m=l??await c();await Pr(()=>hd(t.dataDir),{delayMs:1e3,onError:({message:Re})=>n.
+    set("agent",Re,"error")}),n.clear("agent");let v=Dr(t,m),S=qh(t,v),E=bc(t,m,v,Gr(t.runDir)),w=Pn(t,f,m),{usersDir:P,passwordsDir:G}=t,$=P===void 0?void 0:new Kt(
+    G,P,je(t)),R=new ts(t,u,$);await Xu(t.dataDir,pe),An=new Mo({settings:t,plan:S,passwords:u,sentinelPasswords:p,tlsStore:f,endpointOf:w,memberNames:E,accounts:R,
+    userPasswords:$,clock:e,log:pe,changed:()=>An?.changed()},n,()=>{r.recheck(),d.update()}),pe(g("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?
+    "server":""}${t.hasSentinel?" sentinel":""}`})),await An.start(),o.push(...VA(t,An));for(let Re of o)Re.start();let ge=await vc({settings:t},m);pe(g("addresses-\
     changed",{names:Object.keys(ge).join(","),to:Object.values(ge).join(",")})),process.exit(0)}function VA(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
-    downAfter:a}=t,d={bind:n,staleMs:a,log:pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=$r(t,l);return p?[new $o({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
+    downAfter:a}=t,d={bind:n,staleMs:a,log:pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=jr(t,l);return p?[new $o({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(
     l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Qh(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(
     `
-    `);pe(B(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Rn?.stop(),process.exit(0)});process.on("uncaughtExce\
+    `);pe(B(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await An?.stop(),process.exit(0)});process.on("uncaughtExce\
     ption",Qh);process.on("unhandledRejection",Qh);UA(process.argv.slice(2)).catch(t=>{pe(B(t.message)),process.exit(1)});
 immutable: true
 ---

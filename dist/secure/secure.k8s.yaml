@@ -601,8 +601,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-1b61e65b
-      ConfigMap/secure-agent-7b698a25
+      ConfigMap/secure-agent-fdaafedb
+      ConfigMap/secure-agent-3506194e
       ConfigMap/secure-config-2f63c968
       ConfigMap/secure-verify-882c446b
       ConfigMap/secure-verify-cc670c77
@@ -1057,9 +1057,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-1b61e65b
+                  name: secure-agent-fdaafedb
               - configMap:
-                  name: secure-agent-7b698a25
+                  name: secure-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288

@@ -546,8 +546,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-1b61e65b
-      ConfigMap/shard-a-agent-7b698a25
+      ConfigMap/shard-a-agent-fdaafedb
+      ConfigMap/shard-a-agent-3506194e
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -912,9 +912,9 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-1b61e65b
+                  name: shard-a-agent-fdaafedb
               - configMap:
-                  name: shard-a-agent-7b698a25
+                  name: shard-a-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288
@@ -1618,8 +1618,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-1b61e65b
-      ConfigMap/shard-b-agent-7b698a25
+      ConfigMap/shard-b-agent-fdaafedb
+      ConfigMap/shard-b-agent-3506194e
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1984,9 +1984,9 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-1b61e65b
+                  name: shard-b-agent-fdaafedb
               - configMap:
-                  name: shard-b-agent-7b698a25
+                  name: shard-b-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288
@@ -2690,8 +2690,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-1b61e65b
-      ConfigMap/shard-c-agent-7b698a25
+      ConfigMap/shard-c-agent-fdaafedb
+      ConfigMap/shard-c-agent-3506194e
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -3056,9 +3056,9 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-1b61e65b
+                  name: shard-c-agent-fdaafedb
               - configMap:
-                  name: shard-c-agent-7b698a25
+                  name: shard-c-agent-3506194e
         - name: auth
           secret:
             defaultMode: 288
