@@ -85,10 +85,10 @@ it('waits for lagging replicas despite repeated SIGTERMs, and logs that no repli
   const replicas = rehearsal.servers.filter((pod) => pod !== master);
   for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
   // The value is much larger than the socket buffers, so the replicas can receive it only while the master is running.
-  const size = 32_000_000;
+  const size = 2 ** 25;
   // Lua's string.rep would block a busy server for long enough to cause an election.
   const script =
-    "redis.call('SETRANGE', 'late', ARGV[1] - 1, 'x') redis.call('SET', 'late', redis.call('GET', 'late'))";
+    "local value = 'x' while #value < tonumber(ARGV[1]) do value = value .. value end redis.call('SET', 'late', value)";
   // The request can time out on a busy machine.
   await rehearsal.view.redis(master, 'EVAL', script, '0', String(size)).catch(() => undefined);
   await rehearsal.until(async () => (await rehearsal.view.redis(master, 'STRLEN', 'late')) === size, 'not written');

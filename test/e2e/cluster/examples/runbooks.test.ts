@@ -131,7 +131,7 @@ it('the only server that has kept its data is promoted by hand', async () => {
     kubectl delete pod production-0 production-2 --now
     kubectl delete pvc data-production-0 data-production-2
     kubectl apply -f dist/production`);
-  await shell.until(example('docs/runbooks.md', 'report.position'), /"production-1","epoch":[1-9]/);
+  await shell.until(example('docs/runbooks.md', 'report.position'), /"production-1".*"epoch":[1-9]/);
   await shell.must(example('docs/runbooks.md', 'agent.cjs promote'));
   expect(await healthy()).toContain('production-1 is master');
   expect(await cli('-- GET kept')).toBe('yes\n');
