@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Backup, IncarnationBackups } from '../../../src/contract/backups/catalog.js';
+import type * as store from '../../../src/programs/backup/store.js';
 
 const SOURCE = '../../../src';
 
@@ -41,7 +42,7 @@ test(
   () => expectSafety(10_000),
 );
 
-const SABOTAGES: readonly [what: string, module: string, replace: () => object, violation: string][] = [
+const SABOTAGES: readonly [what: string, module: string, replace: (real: never) => object, violation: string][] = [
   ['ignores collapses', 'contract/backups/catalog', () => ({ protectedCollapses: () => [] }), 'before a collapse'],
   [
     'orders backups by the clock',
@@ -51,8 +52,13 @@ const SABOTAGES: readonly [what: string, module: string, replace: () => object, 
   ],
   [
     'ignores restore tests',
-    'programs/backup/manifest',
-    () => ({ parseTestResult: () => undefined }),
+    'programs/backup/store',
+    (real: typeof store): Partial<typeof store> => ({
+      readIncarnation: async (root, owner) => {
+        const found = await real.readIncarnation(root, owner);
+        return { ...found, backups: found.backups.map((backup) => ({ ...backup, tested: undefined })) };
+      },
+    }),
     'the last tested backup was deleted',
   ],
   [
@@ -78,7 +84,7 @@ test.each(SABOTAGES)('the model fails if the code %s', { timeout: 120_000 }, asy
   vi.resetModules();
   vi.doMock(`${SOURCE}/${module}.js`, async (importOriginal) => {
     const real = await importOriginal<object>();
-    return { ...real, ...replace() };
+    return { ...real, ...replace(real as never) };
   });
   expect((await simulate(500)).violation).toMatch(new RegExp(violation));
 });
