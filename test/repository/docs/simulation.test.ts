@@ -18,7 +18,7 @@ it.each([
     'What must hold',
     /^\| ([a-z -]+) \| /gim,
   ],
-  ['severity', 'src/simulator/model/setting.ts', /export type FaultSeverity = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
+  ['severity', 'src/simulator/model/setting.ts', /export const SEVERITIES = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
 ])('lists every %s of the simulator and no others', (_, source, type, heading, cell) => {
   const [, union = ''] = type.exec(read(source)) ?? [];
   const known = [...union.matchAll(/'([^']+)'/g)].map(([, word]) => word);
