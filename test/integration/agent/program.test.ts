@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
 import type { SavedState } from '../../../src/programs/agent/act/lifecycle.js';
+import { factPath } from '../../../src/programs/agent/config/paths.js';
 import { CHECKSUMS_FILE } from '../../../src/programs/agent/observe/increments.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
@@ -139,6 +140,8 @@ it('moves aside an AOF that the server could not load, and resyncs from the mast
     async () => (await replica.info()).get('aof_rewrite_in_progress') === '0' && dataFiles().length === 3,
     'one file',
   );
+  // Until the agent has recorded the end of the first sync, it would move the files aside as incomplete, not as damaged.
+  await until(() => !existsSync(factPath(replica.dataDir, 'incomplete')), 'the first sync is recorded');
   await replica.agent.kill();
   process.kill(replica.pid('redis'), 'SIGKILL');
   await until(() => existsSync(join(replica.runDir, 'redis.waiting')), 'the next one waits');
