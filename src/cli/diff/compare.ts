@@ -24,11 +24,9 @@ function settingRule(name: string, describe: (to: string, from: string) => strin
 
 /** Creates the `diff` rule for one row of "What can be lost" in docs/guarantees.md. */
 function lossRule(field: string, event: string, loss: DiffRule['read']): DiffRule {
-  const read = (topology: TopologyManifest) => (topology.isDurable ? NO_LOSS : loss(topology));
+  const read = (topology: TopologyManifest) => (topology.isDurable ? 'no acknowledged write' : loss(topology));
   return rule(field, read, (to, from) => `${event} loses ${to} (before: ${from})`);
 }
-
-const NO_LOSS = 'no acknowledged write';
 
 /** The rules for changes to durability and availability guarantees. */
 const GUARANTEES: readonly DiffRule[] = [
@@ -113,7 +111,8 @@ function powerFailureLoss(topology: TopologyManifest): string | undefined {
   if (appendOnly === undefined) return undefined;
   if (topology.setting('PERSISTENT') === 'no') return 'all data';
   if (appendOnly === 'no') return 'the writes since the last snapshot';
-  return topology.directive('appendfsync') === 'always' ? NO_LOSS : 'the last second';
+  if (topology.directive('appendfsync') !== 'always') return 'the last second';
+  return `the writes that are not on a replica's disk yet${topology.profile === 'strict' ? ', but none that `WAITAOF` confirmed' : ''}`;
 }
 
 function evictionText(policy: string): string {
