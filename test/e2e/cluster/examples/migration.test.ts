@@ -65,7 +65,7 @@ it('a plain Redis is migrated, rolled back and migrated again, although it resta
   await shell.until(check, PASSED);
   await shell.must(cutOver, CONFIRMED);
   await shell.must(restart('redis'));
-  await shell.until(checkBack, /choose-which-side-to-keep/, 1);
+  await shell.until(checkBack, /source has 0 keys.*--discard source/, 1);
   await shell.must(example('docs/migration.md', '--discard source'), CONFIRMED);
   await shell.until(checkBack, PASSED);
   expect(await shell.must(redisCli('redis', 'EXISTS copied moved back'))).toBe('3\n');

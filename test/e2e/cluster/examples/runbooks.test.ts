@@ -6,11 +6,14 @@ import { freePort } from '../../../support/free-port.js';
 import { CTRL_C } from '../../../support/shell.js';
 import { type Deployment, PASSWORD } from '../support/deployment.js';
 import { Shell } from '../support/documented.js';
-import { NodeAgents } from '../support/node-agents.js';
 import type { KubeObject } from '../support/objects.js';
 import { diagnose, inPod, prepare, startRedis } from './support.js';
 
 const FILE = 'name: production\nprofile: strict\nmemory: 256Mi\n';
+/** Pauses the server first, because it would overwrite the damage with its next write or when it shuts down. */
+const PAUSE_SERVER = 'server=$(grep -lx redis-server /proc/[0-9]*/comm | cut -d/ -f3); kill -STOP $server';
+/** The delay lets the script exit before its container does. */
+const KILL_SERVER = '(sleep 0.5; kill -KILL $server) >/dev/null 2>&1 &';
 /** Appends a command that the agent takes for valid, so that only the server rejects the file. */
 const APPEND_UNKNOWN_COMMAND = `for file in "$DATA_DIR"/redis/appendonlydir/*.incr.aof; do printf '*1\\r\\n$6\\r\\nbroken\\r\\n' >>"$file"; done`;
 const TRUNCATE_MANIFEST = 'echo file >"$DATA_DIR"/redis/appendonlydir/appendonly.aof.manifest';
@@ -92,8 +95,7 @@ it('a switchover moves the master to the named pod', async () => {
 
 it('the logs explain a crash with a damaged append-only file, and the damaged copy is deleted', async () => {
   await shell.must('cdkrs switchover production --to production-1');
-  await production.script('production-1', 'redis', APPEND_UNKNOWN_COMMAND, []);
-  await new NodeAgents().signal(await production.pod('production-1'), 'redis', 'redis-server', 'KILL');
+  await production.script('production-1', 'redis', `${PAUSE_SERVER}; ${APPEND_UNKNOWN_COMMAND}; ${KILL_SERVER}`, []);
   await shell.until('kubectl logs production-1 -c agent', /data-moved-aside/);
   await healthy();
   expect(await shell.must(example('docs/runbooks.md', 'describe pod'))).toContain('reason=server-exited');
@@ -138,7 +140,8 @@ it('the only server that has kept its data is promoted by hand', async () => {
 });
 
 it('the data is salvaged if no server can load its files', async () => {
-  for (const ordinal of [0, 1, 2]) await production.script(`production-${ordinal}`, 'redis', TRUNCATE_MANIFEST, []);
+  const damage = `${PAUSE_SERVER}; ${TRUNCATE_MANIFEST}`;
+  await Promise.all([0, 1, 2].map((ordinal) => production.script(`production-${ordinal}`, 'redis', damage, [])));
   await shell.must(`kubectl delete statefulset production --cascade=orphan
     kubectl delete pod production-0 production-1 production-2 --now
     kubectl apply -f dist/production`);
