@@ -1,4 +1,4 @@
-// bench:durable [--seconds 1] [--rounds 5] [--switches 5]
+// node bench/run.mjs bench/durable [--seconds 1] [--rounds 5] [--switches 5]
 //   Rehearses a strict and a durable topology side by side, and alternates between them. Prints the medians of the rounds.
 //   Exits with 1 if durable misses a goal against strict with WAIT. Progress goes to stderr.
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// bench:switchover [strict|default|cache]
+// node bench/run.mjs bench/switchover [strict|default|cache]
 //   Runs `cdkrs switchover --to` ten times against real servers on this machine, under 2,000 writes per second. It needs a build.
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

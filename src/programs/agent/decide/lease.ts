@@ -51,7 +51,7 @@ export interface LeaseState {
  * | Enough replicas confirm, or a majority of the Sentinels replies | Renew the lease every 250 ms |
  * | Too few replicas confirm, and too few Sentinels reply | None: the lease expires after 700 ms, and the server blocks writes |
  * | The agent has started or stalled since the last confirmation | Get a new confirmation first |
- * | The lease has expired | Fence the master (pause its writes) until fence.ts lifts the fence |
+ * | The lease has expired | Fence the master (pause its writes) until the fence is lifted |
  * | The fence has been lifted after an expiry | Allow writes again |
  * | The master is fenced or in a switchover | End the lease without allowing writes |
  * | The server is no longer master | End the lease and undo any refusal of writes |
