@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
+import { RELAY_MASTER_PORT } from '../../contract/ports.js';
 import { alignColumns, alignRow } from '../../contract/table.js';
 import type { VerificationEvent } from '../../contract/verification.js';
 import type { KubeObject } from '../shared/kubernetes.js';
@@ -115,10 +116,11 @@ class Scenario {
 
   private printConnection(master: string): void {
     const { endpoints, sentinels, folder } = this.rehearsal;
-    const { masterName, user, password, sentinelPassword = password, redisPort, sentinelPort } = endpoints;
+    const { masterName, user, password, sentinelPassword = password, redisPort, sentinelPort, frontPort } = endpoints;
+    // With the `durable` profile, only writes that pass through the gateway have its guarantee.
     const details = {
-      master: `${endpoints.addressOf(master)}:${redisPort}`,
-      Sentinels: sentinels.map((pod) => `${endpoints.addressOf(pod)}:${sentinelPort}`).join(','),
+      master: `${endpoints.addressOf(master)}:${frontPort ? RELAY_MASTER_PORT : redisPort}`,
+      Sentinels: sentinels.map((pod) => `${endpoints.addressOf(pod)}:${frontPort ?? sentinelPort}`).join(','),
       'master name': masterName,
       user,
       password,

@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type RehearsalEvent, rehearse } from '../../../src/cli/rehearse/rehearse.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { ask } from '../../../src/redis/connection.js';
 import { RECEIVING } from '../../support/feeder-client.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
@@ -37,18 +38,29 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
   rmSync(folder, { recursive: true });
 });
 
-test('keeps the topology running on request, and prints how to connect to it', async () => {
-  const lines: string[] = [];
-  const detail = (name: string) => new RegExp(`^ {2}${name} {2,}(\\S+)$`, 'm').exec(lines.join('\n'))?.[1] ?? '';
-  let outcome: unknown;
-  const keepUntil = async () => {
-    const [host = '', port] = detail('master').split(':');
-    outcome = await ask({ host, port: Number(port), password: detail('password') }, ['SET', 'mine', '1'], 5000);
-  };
-  expect(await rehearse(objectsOf(), { print: (line) => lines.push(line), keepUntil }), lines.join('\n')).toBe(0);
-  expect(outcome).toMatchObject({ kind: 'reply', reply: 'OK' });
-  expect(lines.join('\n')).not.toContain('killed');
-});
+test.each([
+  { profile: Profile.DEFAULT, masterPort: 6379 },
+  { profile: Profile.DURABLE, masterPort: 6380 },
+])(
+  'keeps a topology running on request, and prints the port $masterPort for clients',
+  async ({ profile, masterPort }) => {
+    const lines: string[] = [];
+    const detail = (name: string) => new RegExp(`^ {2}${name} {2,}(\\S+)$`, 'm').exec(lines.join('\n'))?.[1] ?? '';
+    let outcome: unknown;
+    const keepUntil = async () => {
+      const [host = '', port] = detail('master').split(':');
+      outcome = await ask({ host, port: Number(port), password: detail('password') }, ['SET', 'mine', '1'], 5000);
+    };
+    expect(
+      await rehearse(objectsOf({ profile }), { print: (line) => lines.push(line), keepUntil }),
+      lines.join('\n'),
+    ).toBe(0);
+    expect(outcome).toMatchObject({ kind: 'reply', reply: 'OK' });
+    expect(detail('master')).toContain(`:${masterPort}`);
+    expect(detail('Sentinels')).toMatch(/:26379$/);
+    expect(lines.join('\n')).not.toContain('killed');
+  },
+);
 
 test('a write that is acknowledged and then gone is counted as lost', async () => {
   const { rehearsal, master } = await healthyRehearsal();
