@@ -547,7 +547,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-fdaafedb
+      ConfigMap/application-agent-a66a4b5a
       ConfigMap/application-agent-3506194e
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
@@ -916,7 +916,7 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-fdaafedb
+                  name: application-agent-a66a4b5a
               - configMap:
                   name: application-agent-3506194e
         - name: auth

@@ -679,7 +679,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-fdaafedb
+      ConfigMap/cache-agent-a66a4b5a
       ConfigMap/cache-agent-3506194e
       ConfigMap/cache-auth-06be6ffc
       ConfigMap/cache-config-60f32488
@@ -1055,7 +1055,7 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-fdaafedb
+                  name: cache-agent-a66a4b5a
               - configMap:
                   name: cache-agent-3506194e
         - name: auth

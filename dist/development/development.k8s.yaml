@@ -566,7 +566,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-fdaafedb
+      ConfigMap/development-agent-a66a4b5a
       ConfigMap/development-agent-3506194e
       ConfigMap/development-config-8d852b23
       ConfigMap/development-verify-882c446b
@@ -942,7 +942,7 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-fdaafedb
+                  name: development-agent-a66a4b5a
               - configMap:
                   name: development-agent-3506194e
         - name: auth

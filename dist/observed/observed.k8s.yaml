@@ -623,7 +623,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-fdaafedb
+      ConfigMap/observed-agent-a66a4b5a
       ConfigMap/observed-agent-3506194e
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
@@ -1044,7 +1044,7 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-fdaafedb
+                  name: observed-agent-a66a4b5a
               - configMap:
                   name: observed-agent-3506194e
         - name: auth

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-fdaafedb
+  name: observed-agent-a66a4b5a
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program f8094db8, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program aeebc816, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -916,13 +916,14 @@ data:
     n.masterName],lr),r.request(["SENTINEL","DEBUG"],lr)]);if(i.kind==="reply"){let c=cr(ht(n.sentinelDebug),ht(i.reply));await this.restore(r,["SENTINEL","DEBUG"],
     c)}if(o.kind==="reply"){let c=ht(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?cr(new Map([[xp,String(s)]]),c):[])await this.handle(p,async()=>(this.
     host.restoreDownAfter(),!0));let u=cr(this.expectedSentinel,c);await this.restore(r,["SENTINEL","SET",n.masterName],u),c.get("flags")?.includes("s_down")&&await this.
-    checkSentinelPassword(r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"moni\
-    tor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelPassword(e){let{settings:n,passwords:r}=this.context,s=await(0,pr.readFile)(
-    (0,ur.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),[,o=""]=/^sentinel auth-pass \S+ (.*)$/m.exec(s)??[],i=[r.used,r.accepted].map(l=>j(n,"sentinel",l).password),
-    [a]=i;if(a===void 0||i.some(l=>l!==void 0&&[l,he(l)].includes(o)))return;let d=["SENTINEL","SET",n.masterName,"auth-pass",a],c={setting:"auth-pass",found:"anoth\
-    er password",expected:"the topology's password"};await this.handle(c,()=>e.runAll([d],lr))}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.
-    context.settings,o=(0,ur.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(await(0,pr.readFile)(o,"utf8"),n),d=[`sentinel \
-    monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,pr.appendFile)(o,`
+    checkSentinelLogin(r)}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"monitor",
+    found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,pr.readFile)((0,ur.join)(
+    n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted].map(i=>j(n,"sentinel",i));for(let i of["user","password"]){let a=i==="user"?"auth-user":"aut\
+    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,he(f)].includes(d)))continue;let u=["SENTI\
+    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],lr))}}async monitorAgain(){let{
+    dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ur.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=es(
+    await(0,pr.readFile)(o,"utf8"),n),d=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,pr.appendFile)(
+    o,`
     ${d.join(`
     `)}
     `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],lr))}async handle(e,n){

@@ -579,7 +579,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-fdaafedb
+      ConfigMap/production-agent-a66a4b5a
       ConfigMap/production-agent-3506194e
       ConfigMap/production-config-f4449c74
       ConfigMap/production-verify-882c446b
@@ -952,7 +952,7 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-fdaafedb
+                  name: production-agent-a66a4b5a
               - configMap:
                   name: production-agent-3506194e
         - name: auth

@@ -601,7 +601,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-fdaafedb
+      ConfigMap/secure-agent-a66a4b5a
       ConfigMap/secure-agent-3506194e
       ConfigMap/secure-config-2f63c968
       ConfigMap/secure-verify-882c446b
@@ -1057,7 +1057,7 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-fdaafedb
+                  name: secure-agent-a66a4b5a
               - configMap:
                   name: secure-agent-3506194e
         - name: auth

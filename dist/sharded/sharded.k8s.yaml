@@ -546,7 +546,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-fdaafedb
+      ConfigMap/shard-a-agent-a66a4b5a
       ConfigMap/shard-a-agent-3506194e
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
@@ -912,7 +912,7 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-fdaafedb
+                  name: shard-a-agent-a66a4b5a
               - configMap:
                   name: shard-a-agent-3506194e
         - name: auth
@@ -1618,7 +1618,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-fdaafedb
+      ConfigMap/shard-b-agent-a66a4b5a
       ConfigMap/shard-b-agent-3506194e
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
@@ -1984,7 +1984,7 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-fdaafedb
+                  name: shard-b-agent-a66a4b5a
               - configMap:
                   name: shard-b-agent-3506194e
         - name: auth
@@ -2690,7 +2690,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-fdaafedb
+      ConfigMap/shard-c-agent-a66a4b5a
       ConfigMap/shard-c-agent-3506194e
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
@@ -3056,7 +3056,7 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-fdaafedb
+                  name: shard-c-agent-a66a4b5a
               - configMap:
                   name: shard-c-agent-3506194e
         - name: auth

@@ -60,11 +60,11 @@ it('restores and reports the settings that a client has changed, except in a pod
   expect(await setting(keeping, 'appendfsync')).toMatch(/always$/);
 }, 120_000);
 
-it('restores the password of a Sentinel that can no longer log in to the master', async () => {
+it.each(['auth-pass', 'auth-user'])('restores %s of a Sentinel that can no longer log in', async (name) => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const [pod = ''] = rehearsal.sentinels;
-  await rehearsal.view.sentinel(pod, 'SENTINEL', 'SET', 'mymaster', 'auth-pass', 'mistyped');
-  await untilLogged(rehearsal, 'setting-restored setting=auth-pass', [pod], RESTORED_WITHIN_MS);
+  await rehearsal.view.sentinel(pod, 'SENTINEL', 'SET', 'mymaster', name, 'mistyped');
+  await untilLogged(rehearsal, `setting-restored setting=${name}`, [pod], RESTORED_WITHIN_MS);
   expect(await rehearsal.healthy()).toBe(master);
   expect(timesLogged(rehearsal, pod, 'mistyped')).toBe(0);
 });

@@ -120,7 +120,7 @@ export class SettingsGuard {
       }
       const changed = changedSettings(this.expectedSentinel, fields);
       await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
-      if (fields.get('flags')?.includes('s_down')) await this.checkSentinelPassword(link);
+      if (fields.get('flags')?.includes('s_down')) await this.checkSentinelLogin(link);
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.
     const isRemoved = master.kind === 'error' && master.message.includes('No such master');
@@ -131,19 +131,23 @@ export class SettingsGuard {
   }
 
   /**
-   * Undoes SENTINEL SET auth-pass. With a wrong password, a Sentinel considers every master down, which causes one
-   * switchover after another. No command returns the password, so it is read from the Sentinel's file.
+   * Undoes SENTINEL SET auth-user and auth-pass. A Sentinel that cannot log in considers every master down, which causes
+   * one switchover after another. No command returns these settings, so they are read from the Sentinel's file.
    */
-  private async checkSentinelPassword(link: Link): Promise<void> {
+  private async checkSentinelLogin(link: Link): Promise<void> {
     const { settings, passwords } = this.context;
     const text = await readFile(join(settings.dataDir, 'sentinel', 'sentinel.conf'), 'utf8');
-    const [, found = ''] = /^sentinel auth-pass \S+ (.*)$/m.exec(text) ?? [];
-    const valid = [passwords.used, passwords.accepted].map((one) => loginOf(settings, 'sentinel', one).password);
-    const [password] = valid;
-    if (password === undefined || valid.some((one) => one !== undefined && [one, quoted(one)].includes(found))) return;
-    const command = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', password];
-    const change = { setting: 'auth-pass', found: 'another password', expected: "the topology's password" };
-    await this.handle(change, () => link.runAll([command], COMMAND_TIMEOUT_MS));
+    const logins = [passwords.used, passwords.accepted].map((one) => loginOf(settings, 'sentinel', one));
+    for (const part of ['user', 'password'] as const) {
+      const setting = part === 'user' ? 'auth-user' : 'auth-pass';
+      const [, found = ''] = new RegExp(`^sentinel ${setting} \\S+ (.*)$`, 'm').exec(text) ?? [];
+      // Sentinel removes the setting if it is set to an empty string.
+      const [expected = '', accepted = expected] = logins.map((login) => login[part]);
+      if ([expected, accepted].some((one) => [one, quoted(one)].includes(found))) continue;
+      const command = ['SENTINEL', 'SET', settings.masterName, setting, expected];
+      const change = { setting, found: `another ${part}`, expected: `the topology's ${part}` };
+      await this.handle(change, () => link.runAll([command], COMMAND_TIMEOUT_MS));
+    }
   }
 
   /**
