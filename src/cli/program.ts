@@ -112,7 +112,7 @@ helpTopic.choices(COMMANDS.map((command) => command.name()));
 /**
  * Returns the command line with the command's name as its first word. If the first word is an option or a path, the
  * command is `synth`.
- * @throws UsageError if an argument is empty, or if the first word is another tool's name for a command
+ * @throws UsageError if an argument is empty, an option precedes the command, or the command has another tool's name
  */
 export function withCommandName(words: readonly string[]): string[] {
   const [first = 'help', ...others] = words;
@@ -122,7 +122,10 @@ export function withCommandName(words: readonly string[]): string[] {
   if (meant) throw new UsageError(`Unknown command '${first}'. Did you mean ${meant}?`);
   if (!/^-|[./]/.test(first)) return [first, ...others];
   const name = COMMAND_OPTIONS[first];
-  return name ? [name, ...others] : ['synth', ...words];
+  if (name) return [name, ...others];
+  const late = others.find((word) => COMMANDS.some((command) => command.name() === word));
+  if (late && first.startsWith('-')) throw new UsageError(`Put the command '${late}' before its options.`);
+  return ['synth', ...words];
 }
 
 /** The module that implements a command. If `run` returns a number, that number is the exit code. */
@@ -154,6 +157,9 @@ function refuseDoubtfulValues(command: CommandUnknownOpts): void {
     const { parseArg } = option;
     option.argParser((value, previous: unknown) => {
       if (value === '' || value.startsWith('-')) throw new InvalidArgumentError('The option needs a value.');
+      // kubectl reads `-n=shop` as `-n shop`, but Commander keeps the equals sign.
+      if (option.short && value.startsWith('='))
+        throw new InvalidArgumentError(`Write '${option.short} ${value.slice(1)}'.`);
       const isRepeated = command.getOptionValueSource(option.attributeName()) === 'cli';
       if (isRepeated && !Array.isArray(previous)) throw new InvalidArgumentError('The option can be used only once.');
       return parseArg ? parseArg(value, previous) : value;

@@ -79,6 +79,8 @@ test.each<[string[], RegExp]>([
   [['deploy'], /^Unknown command 'deploy'\n/],
   [['help', 'stats'], /'stats' is invalid for argument 'command'\. Allowed choices are init, .*, version\.\n/],
   [['--ouput', 'x'], /^Unknown option '--ouput'\. Did you mean --output\?\n/],
+  [['-n', 'shop', 'status', 'a'], /^Put the command 'status' before its options\.\n/],
+  [['synth', '-o=out'], /argument '=out' is invalid\. Write '-o out'\.\n/],
   [['synth', '-x'], /^Unknown option '-x'\n/],
   [['synth', '--watch'], /^Unknown option '--watch'\n/],
   [['--verison'], /^Unknown option '--verison'\n/],
