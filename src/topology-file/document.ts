@@ -80,6 +80,8 @@ export class TopologyDocument {
   }
 
   private findErrors(text: string): SyntaxMistake[] {
+    const conflict = text.search(/^<{7} /m);
+    if (conflict >= 0) return [{ offset: conflict, message: 'the file has a merge conflict. Resolve it.' }];
     // Ignore BAD_INDENT, which the parser reports for a closing bracket that is aligned with its key. That style is
     // common, and parsers accept it.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
@@ -120,7 +122,8 @@ export class TopologyDocument {
       Pair: (_, { key }) => {
         const name = isScalar(key) ? key.value : undefined;
         if (isMerge(key)) return;
-        if (typeof name !== 'string') add(key, 'the key before a colon must be a string');
+        if (isMap(key)) add(key, 'templates such as {{ … }} are not expanded. Write the value, or put it in quotes.');
+        else if (typeof name !== 'string') add(key, 'the key before a colon must be a string');
         else if (PROTOTYPE_KEYS.includes(name)) add(key, `'${name}' is unknown here`);
       },
       Node: (_, node) => {
@@ -175,7 +178,10 @@ const PROTOTYPE_KEYS = ['__proto__', 'prototype', 'constructor'];
 const SMALLEST = "'memory: 1Gi'";
 
 const EXPLAINED: Readonly<Record<string, string>> = {
-  MULTIPLE_DOCS: "a file can contain only one topology. Move the document after '---' to its own file.",
+  MULTIPLE_DOCS:
+    "a file can contain only one topology. Remove the '---', and move any keys after it to their own file.",
+  // The library's message would quote the value, which may be a password.
+  TAG_RESOLVE_FAILED: 'a value that begins with ! must be in quotes. YAML tags are not supported.',
   TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Use spaces.',
 };
 
@@ -221,9 +227,12 @@ function explainSyntaxError(text: string, document: Document, error: YAMLError):
     message: `invalid YAML: ${message}. Correct the value, or put it in single quotes.`,
   };
   if (/^Missing closing|end with a [}\]]$/.test(message)) return unclosed(text, document, pos[0]) ?? unexplained;
-  if (code === 'BAD_SCALAR_START' || (code === 'BAD_ALIAS' && /^\*(\s|$)/.test(rest))) {
-    return at(`a value that begins with ${rest[0]} must be in quotes: "${rest}"`);
-  }
+  if (code === 'BAD_SCALAR_START' || (code === 'BAD_ALIAS' && /^\*(\s|$)/.test(rest))) return unquoted(text, offset);
+  // The library reads a step at the start of a cron schedule as an alias, and reports the next field.
+  const step = /\*\/\d+ +$/.exec(before)?.[0];
+  if (step) return unquoted(text, offset - step.length);
+  if (/['"]$/.test(before) && /^\w/.test(rest))
+    return at(`the string ends at the preceding quote. Inside quotes, write '' for ' and \\" for ".`);
   if (before.trim() === '') return missingColon(text, offset) ?? misaligned(text, document, offset) ?? unexplained;
   if (code === 'UNEXPECTED_TOKEN') return at(`unexpected text after the value. Remove '${rest}'.`);
   if (code === 'BLOCK_IN_FLOW') return at('a comma is missing. Separate the entries in brackets with commas.');
@@ -239,6 +248,13 @@ function explainSyntaxError(text: string, document: Document, error: YAMLError):
   return at(
     `two keys are on one line. Write '${before.trim()} { ${rest} }', or move '${inner}' to the next line and indent it by 2 more spaces.`,
   );
+}
+
+/** Explains a value whose first character has a meaning in YAML. */
+function unquoted(text: string, offset: number): SyntaxMistake {
+  const { before, rest } = lineAround(text, offset);
+  const value = /[[{]/.test(before) ? rest.replace(/\s*(, |[\]}]).*/, '') : rest;
+  return { offset, message: `a value that begins with ${value[0]} must be in quotes: "${value}"` };
 }
 
 /** Explains the text at `offset` if it looks like a key with a missing or malformed colon. */

@@ -111,13 +111,25 @@ test.each([
   ['- servers: 3', '1:1: a topology must be a mapping of keys to values'],
   [
     'servers: 3\n---\nservers: 5\n',
-    "2:1: a file can contain only one topology. Move the document after '---' to its own file.",
+    "2:1: a file can contain only one topology. Remove the '---', and move any keys after it to their own file.",
   ],
   ['servers: 3\nservers: 5\n', "2:1: 'servers' is already set on line 1. Remove one of them."],
   ['failover:\n\tdownAfter: 3s\n', '2:1: YAML does not allow tabs for indentation. Use spaces.'],
   ['servers: [3', '1:10: this [ is never closed'],
   ['servers: *three', '1:10: the alias *three is undefined. Add the anchor &three to an earlier value.'],
-  ['servers: !custom 3', '1:10: invalid YAML: '],
+  ['auth: { literal: !hunter2 }', '1:18: a value that begins with ! must be in quotes. YAML tags are not supported.'],
+  ['keys: [%R~a, b]', '1:8: a value that begins with % must be in quotes: "%R~a"'],
+  ['registry: @a,b', '1:11: a value that begins with @ must be in quotes: "@a,b"'],
+  ['schedule: */5 1,2 * * *', '1:11: a value that begins with * must be in quotes: "*/5 1,2 * * *"'],
+  ["name: 'it's'", "1:11: the string ends at the preceding quote. Inside quotes, write '' for ' and \\\" for \"."],
+  [
+    'memory: {{ .Values.x }}',
+    '1:10: templates such as {{ … }} are not expanded. Write the value, or put it in quotes.',
+  ],
+  [
+    'servers: 3\n<<<<<<< HEAD\nmemory: 1Gi\n=======\nmemory: 2Gi\n>>>>>>> b',
+    '2:1: the file has a merge conflict. Resolve it.',
+  ],
   ['name: My_Cache', "1:7: 'name' "],
 ])('%j is rejected', (text, expected) => {
   const [first = '', ...others] = faults(text);
