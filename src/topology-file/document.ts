@@ -37,7 +37,7 @@ export class TopologyDocument {
       keepSourceTokens: true,
     });
     const mistakes = this.findErrors(text);
-    if (mistakes.length > 0) throw this.errorFor(mistakes);
+    if (mistakes.length > 0) throw this.errorFor(mistakes.map((mistake) => withoutPassword(text, mistake)));
     try {
       this.value = this.document.toJS({ maxAliasCount: MAX_ALIASES });
     } catch (error) {
@@ -248,6 +248,15 @@ function explainSyntaxError(text: string, document: Document, error: YAMLError):
   return at(
     `two keys are on one line. Write '${before.trim()} { ${rest} }', or move '${inner}' to the next line and indent it by 2 more spaces.`,
   );
+}
+
+/** Replaces a message that quotes any part of `auth.literal`, because errors end up in CI logs. */
+function withoutPassword(text: string, { offset, message }: SyntaxMistake): SyntaxMistake {
+  const upToLineEnd = text.slice(0, offset) + lineAround(text, offset).rest;
+  const [, password = ''] = /\bliteral\b['"]?[\s:=]*(.*)$/.exec(upToLineEnd) ?? [];
+  const isQuoted = password.split(/[\s'",{}[\]]/).some((part) => part !== '' && message.includes(part));
+  if (!isQuoted) return { offset, message };
+  return { offset, message: "invalid YAML around the password. Write auth: { literal: 'PASSWORD' }, with the quotes." };
 }
 
 /** Explains a value whose first character has a meaning in YAML. */

@@ -226,3 +226,18 @@ test('rejects 10,000 undefined aliases quickly', () => {
   expect(faults(`labels: [${'*a,'.repeat(10_000)}]`).length).toBeGreaterThan(0);
   expect(Date.now() - start).toBeLessThan(5000);
 });
+
+test.each([
+  'auth: { literal: @hunter2 }',
+  'auth: { literal: %hunter2, users: {} }',
+  'auth:\n  literal: *hunter2',
+  'auth:\n  literal:\n    `hunter2',
+  'auth:\n  literal: hunter2: x',
+  'auth:\n  literal: |hunter2',
+  "auth:\n  literal: 'a' hunter2",
+  'auth: literal: hunter2',
+])('the syntax error for %j does not quote the password', (text) => {
+  const errors = faults(text).join('\n');
+  expect(errors).not.toContain('hunter2');
+  expect(errors).toContain("literal: 'PASSWORD'");
+});
