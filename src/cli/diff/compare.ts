@@ -321,10 +321,12 @@ function orderText(sides: DiffSides): string {
 function switchoverText(sides: DiffSides, isHarmless: boolean): string[] {
   const { after } = sides;
   if (!isHarmless || !replacedSets(sides).includes('server')) return [];
-  const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
+  const { gap, maxGap, runs } = recorded('rolling restart', after.isDurable ? 'durable' : after.profile);
+  const tls = after.setting('TLS_DIR') ? ' without TLS' : '';
+  const spread = `the median of ${runs} test runs${tls}; the longest was ${inSeconds(maxGap)}`;
   return [
     `If ${after.name}-0 is the master, there is one switchover; otherwise there are usually two`,
-    `Writes pause for ${inSeconds(gap)} (the median of ${runs} test runs${after.setting('TLS_DIR') ? ' without TLS' : ''}; the longest was ${inSeconds(maxGap)})`,
+    `Writes pause for ${inSeconds(gap)} (${runs === 1 ? `in one test run${tls}` : spread})`,
     'No write is lost',
     ...(after.setting('PERSISTENT') === 'no' ? ['Each new pod copies all data from the master'] : []),
   ];

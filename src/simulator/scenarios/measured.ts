@@ -40,7 +40,8 @@ export const MEASURED_TOPOLOGIES: Readonly<Record<Profile, Partial<Shape>>> = {
 /** Returns the cluster measurement for this topology and fault, if a comparable one exists. */
 export function measuredOf(shape: Shape, fault: string, medians: Medians = BUNDLED): Measured | undefined {
   const tried = Object.entries(MEASURED_TOPOLOGIES[shape.profile]) as [keyof Shape, unknown][];
-  if (shape.detectNodeLoss || tried.some(([key, value]) => shape[key] !== value)) return undefined;
+  const hasDefaultDetection = shape.detectNodeLoss === (shape.profile === 'durable');
+  if (!hasDefaultDetection || tried.some(([key, value]) => shape[key] !== value)) return undefined;
   return medians[fault]?.[shape.profile];
 }
 

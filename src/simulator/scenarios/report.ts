@@ -61,7 +61,7 @@ function measuredCells({ fault, shape, summary }: ResultRow): string[] | undefin
   if (!measured) return undefined;
   const { runs, gap, maxGap, lost, lostConfirmed, healthy } = measured;
   return [
-    `    on a cluster, ${runs} runs`,
+    `    on a cluster, ${runs} ${runs === 1 ? 'run' : 'runs'}`,
     `${agrees(summary.gap.median, measured) ? '' : '! '}${time(gap)}`,
     '',
     time(maxGap),

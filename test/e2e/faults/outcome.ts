@@ -4,10 +4,10 @@ import type { Guarantees } from './fault.js';
 
 /** The recorded result of one trial. Times are in milliseconds. */
 export interface Outcome {
-  /** `version` is the version of the engine that ran. Older records have only the image that the manifest named. */
-  readonly topology: Pick<Facts, 'profile' | 'engine'> & ({ readonly version: string } | Pick<Facts, 'image'>);
-  /** The commit under test. Undefined in older records. */
-  readonly commit?: string;
+  /** `version` is the version that the running engine reported. */
+  readonly topology: Pick<Facts, 'profile' | 'engine'> & { readonly version: string };
+  /** The commit under test. */
+  readonly commit: string;
   /** The writers' delay after each write. Undefined at the default rate. */
   readonly pause?: number;
   /** Set if the topology had TLS and ACL users. */

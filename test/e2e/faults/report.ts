@@ -36,14 +36,13 @@ export function faultTable(outcomes: readonly Outcome[]): string[] {
 
 /** Returns the title of a trial's series: its engine, security settings and load. */
 export function seriesOf({ topology, pause, secured }: Outcome): string {
-  const engine = 'version' in topology ? `${topology.engine} ${topology.version}` : topology.image.replace(/^.*\//, '');
   const security = secured ? ['TLS and users'] : [];
   const load = pause === undefined ? [] : [`writers that pause ${pause} ms`];
-  return [engine, ...security, ...load].join(', ');
+  return [`${topology.engine} ${topology.version}`, ...security, ...load].join(', ');
 }
 
 /** Returns a trial's date, from the base-36 timestamp in the name of its history file. */
-export function dayOf({ history }: Outcome): string {
+function dayOf({ history }: Outcome): string {
   const time = Number.parseInt(/-([0-9a-z]{8})\.jsonl$/.exec(history)?.[1] ?? '', 36);
   return Number.isNaN(time) ? '' : new Date(time).toISOString().slice(0, 10);
 }
@@ -93,7 +92,7 @@ function row([fault, runs]: [string, Outcome[]]): string[] {
 export function total(outcomes: readonly Outcome[]): string {
   const sum = (value: (outcome: Outcome) => number) => grouped(sumOf(outcomes, value));
   const broken = outcomes.filter((outcome) => outcome.broken.length > 0).length;
-  const commits = [...new Set(outcomes.flatMap(({ commit }) => commit ?? []))];
+  const commits = [...new Set(outcomes.map(({ commit }) => commit))];
   const tested = commits.length === 0 ? '' : ` of commit ${commits.join(' and ')}`;
   return (
     `${outcomes.length} trials${tested}: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../e2e/faults/catalogue.js';
 import type { Guarantees } from '../../e2e/faults/fault.js';
 import { type Outcome, outcomeOf } from '../../e2e/faults/outcome.js';
-import { type Measurements, pagesOf } from '../../e2e/faults/pages.js';
+import { pagesOf } from '../../e2e/faults/pages.js';
 import { plot } from '../../e2e/faults/plot.js';
 import { daysOf, filled, table } from '../../e2e/faults/report.js';
 import { NO_POSITIONS, NO_SWITCHOVER, sabotaged } from '../../e2e/faults/sabotage.js';
@@ -255,17 +255,6 @@ describe('the report pages', () => {
       ],
       figures: [],
       clients: [],
-      durability: [],
-      beyond: [
-        {
-          profile: 'default',
-          engine: 'redis',
-          fault: 'three at once',
-          failures: 3,
-          lostConfirmed: 1234,
-          by: '2026-11-29',
-        },
-      ],
     },
     read,
   );
@@ -284,33 +273,16 @@ describe('the report pages', () => {
     ]);
   });
 
-  const readmeOf = (record: Partial<Measurements>) =>
-    pagesOf({ outcomes: [], figures: [], clients: [], beyond: [], durability: [], ...record }, read).get('README.md');
+  const readmeOf = (...outcomes: Outcome[]) => pagesOf({ outcomes, figures: [], clients: [] }, read).get('README.md');
 
-  it('summarize the write outages of the two most recent days in the README', () => {
-    const on = (day: string, writeOutage: number) =>
-      outcome({ writeOutage, history: `h-${Date.parse(day).toString(36)}.jsonl` });
-    const outcomes = [on('2026-12-27', 200), on('2026-12-26', 9000), on('2026-12-28', 400)];
-    const readme = readmeOf({ outcomes });
-    expect(readme).toMatch(/\| The master crashes +\| not measured +\| \*\*0\.30 s\*\*<br>worst of 2: 0\.40 s/);
-    expect(readme).toContain('ran on 2026-12-27 and 2026-12-28.');
+  it('show the median and the worst write outage in the README', () => {
+    const readme = readmeOf(...[200, 9000, 400].map((writeOutage) => outcome({ writeOutage })));
+    expect(readme).toMatch(/\| The master crashes +\| not measured +\| \*\*0\.40 s\*\*<br>worst of 3: 9\.00 s/);
   });
 
-  it('take the outages of durable from the durability trials only if the fault suite has none', () => {
-    const clients = [{ client: 'ioredis', acknowledged: 9, lost: 0, errors: 0, outageMs: 700 }];
-    const durability = [{ profile: 'durable', engine: 'redis', tls: false, fault: 'master killed', load: 1, clients }];
-    expect(readmeOf({ durability })).toMatch(/\*\*0\.70 s\*\*<br>one trial.*separately/s);
-
-    const topology = { ...outcome({}).topology, profile: 'durable' } as const;
-    const history = `h-${Date.parse('2026-12-28').toString(36)}.jsonl`;
-    const readme = readmeOf({ durability, outcomes: [outcome({ topology, history, writeOutage: 100 })] });
-    expect(readme).toContain('**0.10 s**<br>one trial');
-    expect(readme).not.toContain('separately');
-  });
-
-  it('mention the trials that exceeded the guarantees next to the claim that nothing was lost', () => {
-    expect(pages.get('README.md')).toMatch(/\*\*0 of [\d,]+ writes [^.]+ than their profile tolerates lost 1,234\./);
-    expect(pages.get('docs/measurements.md')).toContain('three at once');
+  it('count the writes that a failed trial lost in the README', () => {
+    const readme = readmeOf(outcome(), outcome({ lostConfirmed: 7, broken: ['7 confirmed writes lost'] }));
+    expect(readme).toContain('**7 of 1,300 writes');
   });
 
   it('are linked from an overview row for each table', () => {

@@ -8,7 +8,7 @@ it('prints the result of a fault with an explanation', () => {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(stdout).toMatch(/^strict: strict, 3 servers, /);
   expect(stdout).toMatch(/^master killed +0\.\d\d s .* 0 +0 +\d+ +\d\.\d\d s$/m);
-  expect(stdout).toMatch(/^ +on a cluster, \d+ runs +(! )?0\.\d\d s /m);
+  expect(stdout).toMatch(/^ +on a cluster, \d+ runs? +(! )?0\.\d\d s /m);
   expect(stdout).toMatch(/agent-0 detected that its server had exited/);
 });
 

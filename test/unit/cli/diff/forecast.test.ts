@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare } from '../../../../src/cli/diff/compare.js';
 import { comparisonText } from '../../../../src/cli/diff/run.js';
+import { recorded } from '../../../../src/simulator/scenarios/measured.js';
 import { TopologyFileError } from '../../../../src/topology-file/problem.js';
 import { isLong } from '../../../support/long.js';
 import { objectsOf } from './topologies.js';
@@ -133,4 +134,9 @@ test.each([
   ['memory: 1Gi', 'servers: 5', 'loses all writes until the partition heals, if enough replicas are isolated with it'],
 ])('the change from %s to %s reads "%s"', (before, after, phrase) => {
   expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
+});
+
+test.each(['strict', 'durable'] as const)('a rolling update of %s quotes the pause of that profile', (profile) => {
+  const text = textOf(`profile: ${profile}`, `profile: ${profile}\nmemory: 4Gi`).replaceAll(/\s+/g, ' ');
+  expect(text).toContain(`Writes pause for ${(recorded('rolling restart', profile).gap / 1000).toFixed(2)} s`);
 });

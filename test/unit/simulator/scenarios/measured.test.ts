@@ -35,6 +35,7 @@ describe('the cluster measurements', () => {
 
   it('are shown only for a topology like the one that was measured', () => {
     expect(measuredOf(shape('profile: strict'), 'master killed')?.runs).toBeGreaterThan(0);
+    expect(measuredOf(shape('profile: durable'), 'master killed')?.runs).toBeGreaterThan(0);
     expect(measuredOf(shape('profile: strict\nservers: 5'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('failover: { detectNodeLoss: true }'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('failover: { downAfter: 1s }'), 'master killed')).toBeUndefined();
