@@ -252,10 +252,10 @@ function explainSyntaxError(text: string, document: Document, error: YAMLError):
 
 /** Replaces a message that quotes any part of `auth.literal`, because errors end up in CI logs. */
 function withoutPassword(text: string, { offset, message }: SyntaxMistake): SyntaxMistake {
-  const upToLineEnd = text.slice(0, offset) + lineAround(text, offset).rest;
-  const [, password = ''] = /\bliteral\b['"]?[\s:=]*(.*)$/.exec(upToLineEnd) ?? [];
-  const isQuoted = password.split(/[\s'",{}[\]]/).some((part) => part !== '' && message.includes(part));
-  if (!isQuoted) return { offset, message };
+  const { rest } = lineAround(text, offset);
+  const [, password = ''] = /\bliteral\b['"]?[\s:=]*(.*)$/.exec(text.slice(0, offset) + rest) ?? [];
+  const parts = [rest, ...password.split(/[\s'",{}[\]]/)].filter(Boolean);
+  if (password === '' || !parts.some((part) => message.includes(part))) return { offset, message };
   return { offset, message: "invalid YAML around the password. Write auth: { literal: 'PASSWORD' }, with the quotes." };
 }
 

@@ -137,6 +137,7 @@ test.each([
 });
 
 test.each(['strict', 'durable'] as const)('a rolling update of %s quotes the pause of that profile', (profile) => {
-  const text = textOf(`profile: ${profile}`, `profile: ${profile}\nmemory: 4Gi`).replaceAll(/\s+/g, ' ');
+  const topology = `profile: ${profile}\npersistence: { size: 8Gi }`;
+  const text = textOf(`${topology}\nmemory: 1Gi`, `${topology}\nmemory: 2Gi`).replaceAll(/\s+/g, ' ');
   expect(text).toContain(`Writes pause for ${(recorded('rolling restart', profile).gap / 1000).toFixed(2)} s`);
 });
