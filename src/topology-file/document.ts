@@ -250,10 +250,13 @@ function explainSyntaxError(text: string, document: Document, error: YAMLError):
   );
 }
 
+/** Matches text that ends within the value of `literal`. The value continues on lines that are indented further. */
+const LITERAL_AT_END = /(?:^|\n)( *)(?! ).*?\bliteral\b['"]?[\s:=]*(.*(?:[\r\n]+\1 .*)*)$/;
+
 /** Replaces a message that quotes any part of `auth.literal`, because errors end up in CI logs. */
 function withoutPassword(text: string, { offset, message }: SyntaxMistake): SyntaxMistake {
   const { rest } = lineAround(text, offset);
-  const [, password = ''] = /\bliteral\b['"]?[\s:=]*(.*)$/.exec(text.slice(0, offset) + rest) ?? [];
+  const [, , password = ''] = LITERAL_AT_END.exec(text.slice(0, offset) + rest) ?? [];
   const parts = [rest, ...password.split(/[\s'",{}[\]]/)].filter(Boolean);
   if (password === '' || !parts.some((part) => message.includes(part))) return { offset, message };
   return { offset, message: "invalid YAML around the password. Write auth: { literal: 'PASSWORD' }, with the quotes." };

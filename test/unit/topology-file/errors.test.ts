@@ -236,8 +236,15 @@ test.each([
   'auth:\n  literal: |hunter2',
   "auth:\n  literal: 'a' hunter2",
   'auth: literal: hunter2',
+  "auth:\n  literal: 'a\n    b' hunter2",
+  "auth:\r\n  literal: 'a'\r\n\r\n    hunter2",
+  'auth:\n  literal: |\n      a\n    hunter2',
 ])('the syntax error for %j does not quote the password', (text) => {
   const errors = faults(text).join('\n');
   expect(errors).not.toContain('hunter2');
   expect(errors).toContain("literal: 'PASSWORD'");
+});
+
+test('a syntax error after a literal password keeps its own fix', () => {
+  expect(faults('auth:\n  literal: a\nmemory 1Gi').join('\n')).toContain("Write 'memory: 1Gi'");
 });
