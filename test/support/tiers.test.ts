@@ -23,7 +23,7 @@ it('every tag is a string literal, because no project would find a test with a c
 });
 
 it("the test of each of the README's promises exists, and is in the quick tier", () => {
-  const rows = [...read('CONTRIBUTING.md').matchAll(/\((test\/integration\/\S+)\) \| (.+) \|$/gm)];
+  const rows = [...read('CONTRIBUTING.md').matchAll(/`(test\/integration\/\S+)` \| (.+) \|$/gm)];
   expect(rows.length).toBeGreaterThan(15);
   for (const [, file = '', name = ''] of rows) {
     const source = read(file);

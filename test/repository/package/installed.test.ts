@@ -2,11 +2,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, normalize } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { Shell } from '../../support/shell.js';
 import { ARCHIVE, example, GIT_URL, PACK } from '../docs/support/examples.js';
-import { linksOf, PAGES } from '../docs/support/pages.js';
+import { PAGES } from '../docs/support/pages.js';
 
 // Installs the package into an empty folder from an archive and from a Git URL, as a user would.
 
@@ -39,7 +39,7 @@ const WAYS: [string, () => string][] = [
 ];
 
 describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (_, install) => {
-  it('the CLI runs, and the documentation and all its link targets are included', { timeout: 900_000 }, async () => {
+  it('the CLI runs, and the documentation is included', { timeout: 900_000 }, async () => {
     const shell = new Shell(folder);
     const app = shell.folder;
     await shell.must(install());
@@ -49,12 +49,7 @@ describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm regist
     expect(readFileSync(join(app, 'dist/cache/cache.k8s.yaml'), 'utf8')).toContain('kind: StatefulSet');
 
     const installed = join(app, 'node_modules/cdk8s-redis-sentinel');
-    const missing = PAGES.flatMap(linksOf)
-      .filter(({ target }) => !/^[a-z]+:|^#/.test(target))
-      .map(({ page, target }) => normalize(join(dirname(page), target.replace(/#.*/, ''))))
-      .filter((path) => !existsSync(join(installed, path)));
     expect(PAGES.filter((page) => !existsSync(join(installed, page)))).toEqual([]);
-    expect([...new Set(missing)]).toEqual([]);
     expect(readdirSync(installed)).not.toContain('node_modules');
   });
 });

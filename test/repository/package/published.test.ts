@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { linksOf, PAGES } from '../docs/support/pages.js';
 
 // Checks the packed package with publint and Are the Types Wrong.
 
@@ -15,11 +16,13 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 let archive: Uint8Array;
 let unpackedBytes: number;
+let packedPaths: string[];
 beforeAll(() => {
   const words = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder];
-  const [{ filename, unpackedSize }] = JSON.parse(execFileSync('npm', words, { cwd: root, encoding: 'utf8' }));
+  const [{ filename, unpackedSize, files }] = JSON.parse(execFileSync('npm', words, { cwd: root, encoding: 'utf8' }));
   archive = new Uint8Array(readFileSync(join(folder, filename)));
   unpackedBytes = unpackedSize;
+  packedPaths = files.map(({ path }: { path: string }) => path);
 });
 
 it('the package has at most 7 MB when unpacked', () => {
@@ -30,6 +33,14 @@ it('the package has no script that npm warns about at installation, and at most 
   const scripts = Object.keys(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).scripts);
   expect(scripts.filter((name) => ['preinstall', 'install', 'postinstall', 'prepare'].includes(name))).toEqual([]);
   expect(scripts.length).toBeLessThanOrEqual(20);
+});
+
+it('the package contains every file and folder that its documentation links to', () => {
+  const missing = PAGES.flatMap(linksOf)
+    .filter(({ target }) => !/^[a-z]+:|^#/.test(target))
+    .map(({ page, target }) => join(dirname(page), target.replace(/\/?(#.*)?$/, '')))
+    .filter((linked) => !packedPaths.some((path) => `${path}/`.startsWith(`${linked}/`)));
+  expect(missing).toEqual([]);
 });
 
 it('publint reports no problems in the package', async () => {
