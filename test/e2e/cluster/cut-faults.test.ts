@@ -62,7 +62,6 @@ describe('a fault during a cutover under write load', () => {
   let source: Deployment;
   let target: Deployment;
   let client: ClientPod;
-  let hasMoved = false;
 
   beforeAll(async () => {
     source = await Deployment.create(await synthesized('first.yaml'), 'cut-faults');
@@ -86,15 +85,14 @@ describe('a fault during a cutover under write load', () => {
       // Each cutover starts from the side on which the previous one left the application.
       const { selector = {} } = (await kubectl.get<Service>('service', SERVICE)).spec;
       const isBack = Object.values(selector).includes(target.manifest.name);
-      hasMoved ||= isBack;
       const [from, to] = isBack ? [target, source] : [source, target];
       const direction = isBack ? ['--back'] : [];
       const old = await from.healthy(90);
       const master = await from.pod(old.master);
       if (fault.repair) await vacate(nodeOf(master));
       await cutover.inSync(60, ...direction);
-      // Until its first cutover, the target has no master, and server 0 receives the data.
-      const heir = hasMoved ? (await to.healthy(90)).master : (to.manifest.serverNames[0] as string);
+      // Before a cutover and after a rollback, the target has no master, and server 0 receives the data.
+      const heir = isBack ? (await to.healthy(90)).master : (to.manifest.serverNames[0] as string);
       const scene = { from, master, mover: await moverPod() };
       const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1 });
       const slowing = ['node', '-e', SLOW_CUT, old.master, heir, `${SLOWED_MS}`, client.passwordFile];
