@@ -99,14 +99,15 @@ export class SimulatedWriter {
           () => {
             if (server.role !== 'master' || server.loading) return;
             const { life, clients } = server;
-            server.send(this.host, () => {
+            const onConnected = () => {
               if (this.attempt !== attempt || this.server !== undefined) return;
               this.server = server;
               this.life = life;
               this.clients = clients;
               this.since = this.world.events.now;
               this.write();
-            });
+            };
+            server.send(this.host, onConnected, this.world.events.now);
           },
           () => this.retryDiscovery(attempt, DISCOVERY_RETRY_MS / 2),
         ),
