@@ -12,6 +12,8 @@ describe.each(PROFILES)('profile %s', (profile) => {
   it('a killed master is replaced within 1 s by a single failover, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
+      // With `strict`, a replica is promoted only once the data of its full sync is on its disk.
+      topology.until('the AOFs are rewritten', () => topology.world.servers.every(({ file }) => !file.rewriting));
       topology.kill(0);
       expect(topology.writesResume(1000), topology.lines.join('\n')).toBeLessThan(1000);
       topology.becomesHealthy();
@@ -39,10 +41,11 @@ describe.each(PROFILES)('profile %s', (profile) => {
   it('deleting the pod of the master while the other agents hang loses no acknowledged write', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
-      for (const ordinal of [1, 2]) topology.starveAgent(ordinal, 30_000);
+      for (const ordinal of [1, 2]) topology.starveAgent(ordinal, 60_000);
       topology.run(3000);
-      topology.delete(0, 20_000);
-      topology.run(15_000);
+      topology.delete(0, 50_000);
+      // After a split vote, the Sentinels retry only after twice the failover timeout.
+      topology.run(45_000);
       // Only the Sentinels are left to promote a replica, which `strict` does not allow.
       expect(topology.failovers, topology.lines.join('\n')).toBe(profile === 'strict' ? 0 : 1);
       topology.becomesHealthy();

@@ -212,6 +212,24 @@ describe.each(['default', 'cache'] as const)('%s', (profile) => {
       topology.run(60_000);
       expect(topology.failovers).toBe(1);
     }));
+
+  it('keeps the new master if the old one returns from a partition with the open ballot of its switchover', () =>
+    survives(profile, (topology) => {
+      const { network } = topology.world;
+      topology.pod(0).run.switchover = { id: 'request', epoch: 1, to: 1, madeAt: topology.now };
+      const deadline = topology.now + 2000;
+      while (topology.logged('election-started epoch=2') === 0 && topology.now < deadline) topology.run(0.05);
+      topology.isolate(0, 20_000);
+      topology.run(19_900);
+      const master = topology.server(1).role === 'master' ? 1 : 2;
+      // Connections recover one by one. Here, the old master first reaches a majority of the Sentinels.
+      network.cut(0, master);
+      topology.starveAgent(3 - master, 10_000);
+      topology.run(10_000);
+      network.heal(0, master);
+      topology.becomesHealthy();
+      expect([topology.master?.ordinal, topology.lost.acknowledged], topology.lines.join('\n')).toEqual([master, 0]);
+    }));
 });
 
 it('default does not promote a former master that has not synced since its demotion while a newer server restarts', () =>

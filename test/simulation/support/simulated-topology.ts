@@ -165,7 +165,8 @@ export class SimulatedTopology {
     this.faults.cutPower(ordinal);
     this.faults.after(awayMs, () => {
       heal();
-      this.pod(ordinal).create();
+      // A pod that was being deleted has already been recreated.
+      if (this.pod(ordinal).state === 'gone') this.pod(ordinal).create();
     });
   }
 

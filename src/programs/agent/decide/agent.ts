@@ -69,14 +69,15 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
     memory.failover = failover;
     if (ballot || choice) member = { ...member, ballot: ballot ?? member.ballot, choice };
   }
-  const isStopping = observed.stopRequestedAt !== undefined || memory.switchover.stopping !== undefined;
+  const isExiting = memory.switchover.stopping !== undefined;
+  const isStopping = observed.stopRequestedAt !== undefined || isExiting;
   const isUnloaded = awaitsFirstSync(observed, memory.saved.restart);
   const hasLostFile = hasOverwrittenFile(observed, memory.saved.restart);
   memory.member = decideMember(
     observed,
     memory.member,
     member,
-    { pausedAt, isStopping, isUnloaded, hasLostFile },
+    { pausedAt, isStopping, isExiting, isUnloaded, hasLostFile },
     round,
   );
   memory.start = round.add('start', holdStart(observed, memory.start) ?? decideStart(observed, memory.start, member));

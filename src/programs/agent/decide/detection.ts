@@ -13,12 +13,12 @@ import {
   isOpaque,
   majority,
   otherServers,
+  REPLY_MAX_AGE_MS,
   receivesFromMaster,
   reportedMaster,
   runningInfo,
 } from './views.js';
 
-const VIEW_MAX_AGE_MS = 1500;
 /** How long the Sentinels may report another member before the master's agent corrects them. */
 const WRONG_MASTER_TIMEOUT_MS = 5000;
 /** How long the master of a demoted site waits for its replicas to receive its last writes. */
@@ -83,13 +83,13 @@ export function detectFailure(
   const info = runningInfo(observed);
   const isReplicating = info !== undefined && receivesFromMaster(info) && !isNodeLost;
   const isSuspected =
-    !isReplicating || freshView(observed.sentinels.get(plan.nearest), now - VIEW_MAX_AGE_MS)?.subjectivelyDown;
+    !isReplicating || freshView(observed.sentinels.get(plan.nearest), now - REPLY_MAX_AGE_MS)?.subjectivelyDown;
   if (!isSuspected) return MASTER_IS_UP;
   const needs = { sentinels: 100, servers: 500 };
   // After a certificate has expired, only the existing connections work. A new master would have no replicas.
   const isRejected = isReplicating && isOpaque(observed.servers.get(addressOf(observed, term.master) ?? ''));
   if (isRejected || !isConsideredDown(observed, term.epoch)) {
-    const { answered } = reportedMaster(observed, now - VIEW_MAX_AGE_MS);
+    const { answered } = reportedMaster(observed, now - REPLY_MAX_AGE_MS);
     const hasShortage = answered < majority(plan.sentinels.length);
     const why = hasShortage ? describeSentinelShortage(observed, answered) : 'Waiting for the Sentinels to agree';
     return idle(undefined, `the master, server ${term.master}, does not reply. ${why}`, needs);
@@ -111,17 +111,28 @@ const MASTER_IS_UP = idle(undefined, 'the master is up');
 export function isConsideredDown({ sentinels, plan, now }: ObservedState, epoch: number): boolean {
   let down = 0;
   for (const seen of sentinels.values()) {
-    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    const view = freshView(seen, now - REPLY_MAX_AGE_MS);
     if (view?.subjectivelyDown && view.epoch >= epoch) down++;
   }
   return down >= plan.quorum;
+}
+
+/**
+ * Whether the Sentinels' replies since the time `since` show `address` as a working master. A Sentinel that has just
+ * started considers no master down, so a reply counts only once that Sentinel has reached the master.
+ */
+export function isConsideredUp(observed: ObservedState, address: string | undefined, since: number): boolean {
+  const { master, epoch } = reportedMaster(observed, since);
+  if (master !== address || isConsideredDown(observed, epoch)) return false;
+  const views = [...observed.sentinels.values()].flatMap((seen) => freshView(seen, since) ?? []);
+  return views.some((view) => view.master === master && view.met && !view.subjectivelyDown);
 }
 
 /** Only a higher epoch corrects a Sentinel that has accepted a forged hello message, or was reconfigured by hand. */
 function checkSentinels(observed: ObservedState, term: Term): Step<Trigger | undefined> {
   const { plan, now } = observed;
   for (const seen of observed.sentinels.values()) {
-    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    const view = freshView(seen, now - REPLY_MAX_AGE_MS);
     if (!view || view.epoch < term.epoch || view.master === plan.me) continue;
     // A member may really have been promoted, in which case this agent is about to learn of its term.
     const afterMs = ordinalOf(observed, view.master) === undefined ? 0 : WRONG_MASTER_TIMEOUT_MS;
@@ -135,7 +146,7 @@ function haveReplicasDrained(observed: ObservedState): boolean {
   const own = runningInfo(observed);
   if (own?.role !== 'replica') return false;
   return otherServers(observed).every((address) => {
-    const info = freshInfo(observed.servers.get(address), observed.now - VIEW_MAX_AGE_MS);
+    const info = freshInfo(observed.servers.get(address), observed.now - REPLY_MAX_AGE_MS);
     return info?.replicationId === own.replicationId && info.streamOffset === own.streamOffset;
   });
 }

@@ -3,7 +3,7 @@ import { FIRST_EPOCH } from '../protocol/local-position.js';
 import { isMajority } from '../protocol/membership.js';
 import { currentTerm, hasPromised, type Member, promisesFor } from '../protocol/rules.js';
 import { type Ballot, type Choice, NO_COORDINATOR, type Term } from '../protocol/state.js';
-import { detectFailure, type Trigger } from './detection.js';
+import { detectFailure, isConsideredUp, type Trigger } from './detection.js';
 import type { Attempt, Election, FailoverMemory } from './memory.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
@@ -157,8 +157,11 @@ function withoutMaster(
   return start({ reason: election?.reason ?? 'election-stalled', isOwn, afterMs: isOwn ? 0 : STALLED_ELECTION_MS });
 }
 
-function firstStartTrigger({ plan, now, promoteOrdered }: ObservedState, sealedSince: number): Trigger | undefined {
-  if (plan.ordinal === 0 || promoteOrdered) return { reason: 'first-start', isOwn: true };
+function firstStartTrigger(observed: ObservedState, sealedSince: number): Trigger | undefined {
+  const { plan, now, promoteOrdered } = observed;
+  // An agent that writes its first record after the ballot has opened cannot promise, which would stall the election.
+  const afterMs = recentReports(observed).some(({ server }) => server === 'recovering') ? STALLED_ELECTION_MS : 0;
+  if (plan.ordinal === 0 || promoteOrdered) return { reason: 'first-start', isOwn: true, afterMs };
   // A topology without volumes looks new after every full outage, and server 0 may not come back from that outage.
   return plan.whenEmpty === 'start' && now - sealedSince >= plan.whenEmptyAfter ? { reason: 'first-start' } : undefined;
 }
@@ -289,10 +292,11 @@ function whyNotYet(
   if (needsMajority && !isMajority(reachable, plan.servers.length)) {
     return `an election needs a majority of the agents. Waiting for ${nameServers(missing)}`;
   }
+  if (needsMajority) return undefined;
+  if (mayHaveNewerMaster(observed, own.ballot.epoch, since)) return 'the Sentinels report a newer master';
   // Only a Sentinel can promote or reconfigure a replica whose agent is down.
   const isFailover = reason === 'server-exited' || reason === 'master-down';
-  if (needsMajority || !isFailover || now - since >= plan.downAfter + plan.failoverTimeout) return undefined;
-  if (mayHaveNewerMaster(observed, own.ballot.epoch, since)) return 'the Sentinels have already promoted a server';
+  if (!isFailover || now - since >= plan.downAfter + plan.failoverTimeout) return undefined;
   const unattended = missing.filter((ordinal) => {
     const seen = observed.servers.get(plan.servers[ordinal] as string);
     if (ordinal === master || !seen || isSilent(seen, now)) return false;
@@ -308,7 +312,8 @@ function whyNotYet(
 function mayHaveNewerMaster(observed: ObservedState, epoch: number, since: number): boolean {
   const reported = reportedMaster(observed, since);
   const seen = observed.servers.get(reported.master ?? '');
-  if (reported.epoch <= epoch || !seen || isSilent(seen, observed.now)) return false;
+  if (reported.epoch <= epoch || !seen) return false;
+  if (isSilent(seen, observed.now)) return isConsideredUp(observed, reported.master, since);
   return seen.askedAt < since || (seen.contact === 'answered' && seen.info?.role === 'master');
 }
 

@@ -56,6 +56,8 @@ export interface MemberInput {
   /** The time at which the server confirmed the current pause of writes. */
   readonly pausedAt?: number;
   readonly isStopping: boolean;
+  /** Whether the preStop hook has been released, so that other servers can no longer rely on this one. */
+  readonly isExiting: boolean;
   /** Whether the server started without its AOF, and has not synced yet. */
   readonly isUnloaded?: boolean;
   /** Whether the file that such a server skipped no longer has its data. */
@@ -128,7 +130,7 @@ export function decideMember(
     membership: record.membership,
     isLeading,
     isPreparing: isChoiceValid ? isAlive : role.kind === 'leader' && server !== 'down' && !isLeading,
-    hasCaughtUp: role.kind === 'follower' && hasCaughtUp(observed, record),
+    hasCaughtUp: role.kind === 'follower' && !input.isExiting && hasCaughtUp(observed, record),
   };
   const { replaced } = handover ?? {};
   return { ballot, choice, role: roleMemory, scan, replaced, isDeposed, report: unlessEqual(report, before.report) };

@@ -10,11 +10,18 @@ import { idle, type Order, type Step } from './orders.js';
 import { storedData } from './position.js';
 import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, ordinalOf } from './reports.js';
 import { MAX_EPOCH } from './sentinel-votes.js';
-import { describeSentinelShortage, freshInfo, freshView, majority, reportedMaster, runningInfo } from './views.js';
+import {
+  describeSentinelShortage,
+  freshInfo,
+  freshView,
+  majority,
+  REPLY_MAX_AGE_MS,
+  reportedMaster,
+  runningInfo,
+} from './views.js';
 
 /** How long an agent without a record waits for the reports of all other agents, unless the profile requires them. */
 const REPORTS_WAIT_MS = 2000;
-const REPLY_MAX_AGE_MS = 1500;
 
 /** Returns the epoch of the data on a volume that has no record, or 0 if the volume has never had data. */
 export function epochOnVolume({ data, server }: ObservedState): number {

@@ -4,16 +4,16 @@ import { isMajority, sizesInForce } from '../protocol/membership.js';
 import { compareFiles, type Position } from '../protocol/position.js';
 import { isElectable } from '../protocol/rules.js';
 import type { Choice, Term } from '../protocol/state.js';
+import { isConsideredUp } from './detection.js';
 import { mayForce } from './forced-promotion.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from './reports.js';
-import { freshInfo, isOpaque, isSilent, reportedMaster } from './views.js';
+import { freshInfo, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from './views.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
 /** How long an election that may lose data waits for a server that does not reply at all. */
 const SILENT_SERVER_WAIT_MS = 3000;
-const REPLY_MAX_AGE_MS = 1500;
 
 export type Promised = AgentReport & { readonly position: Position };
 
@@ -44,7 +44,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
  * | A server that has not promised is master, or may have newer data | Wait |
- * | A server that has not promised does not reply | Wait up to 3 s |
+ * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
  * | `cache`: no server has data | Choose an empty server after 30 s |
@@ -113,7 +113,7 @@ function lostMaster(observed: ObservedState, term: Term | undefined, since: numb
   return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
 }
 
-/** Whether a server that has not promised may be a better master than `best`, judging by its replies to INFO. */
+/** Whether a server that has not promised may be a better master than `best`. */
 function mayBeAhead(
   observed: ObservedState,
   ordinal: number,
@@ -122,7 +122,8 @@ function mayBeAhead(
   since: number,
 ): boolean {
   const { now } = observed;
-  const seen = observed.servers.get(addressOf(observed, ordinal) ?? '');
+  const address = addressOf(observed, ordinal);
+  const seen = observed.servers.get(address ?? '');
   const info = freshInfo(seen, Math.max(since, now - REPLY_MAX_AGE_MS));
   const isLive = wasInSync(best);
   if (info)
@@ -132,7 +133,8 @@ function mayBeAhead(
     );
   if (!seen || (isLive && ordinal === lastMaster)) return false;
   if (seen.askedAt >= since && !isSilent(seen, now)) return isOpaque(seen) && !isLive;
-  return now - since < SILENT_SERVER_WAIT_MS;
+  // The silence may be this pod's own isolation, during which the other servers have elected a master.
+  return now - since < SILENT_SERVER_WAIT_MS || isConsideredUp(observed, address, since);
 }
 
 /** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */

@@ -4,11 +4,10 @@ import type { ObservedState, ServerInfo } from './observed-state.js';
 import { idle, type Order, type Step, type Substitute } from './orders.js';
 import { hasData, hasDiscardedData } from './position.js';
 import { addressOf, isWritable, recentReport, recentReports } from './reports.js';
-import { freshInfo, runningInfo } from './views.js';
+import { freshInfo, REPLY_MAX_AGE_MS, runningInfo } from './views.js';
 
 /** If the server is still not running this long after the agent ordered its start, the agent repeats the order. */
 const START_TIMEOUT_MS = 5000;
-const INFO_MAX_AGE_MS = 1500;
 /** How long a start waits for the master's INFO, which shows whether a snapshot is worth loading. */
 const INFO_WAIT_MS = 500;
 
@@ -52,7 +51,7 @@ export function decideStart(
   if (!member || !((isChosen(member) && !hasLostChosenData) || master !== undefined || !isWritable(observed))) {
     return { ...idle(NOT_STARTING, AWAITS_MASTER, { servers: 200, sentinels: 200 }), again: 200 };
   }
-  const masterInfo = freshInfo(observed.servers.get(master ?? ''), now - INFO_MAX_AGE_MS);
+  const masterInfo = freshInfo(observed.servers.get(master ?? ''), now - REPLY_MAX_AGE_MS);
   if (master !== undefined && data.snapshot && !masterInfo && now - server.since < INFO_WAIT_MS)
     return { ...idle(NOT_STARTING, 'querying the master', { servers: 200 }), again: 100 };
   const { substitute, whyFullSync } = master === undefined ? {} : chooseSubstitute(observed, masterInfo);
@@ -77,7 +76,7 @@ function runningMaster(observed: ObservedState, member: Member): string | undefi
   const master = currentTerm(member)?.master;
   const address = addressOf(observed, master);
   if (address === undefined || master === member.ordinal) return undefined;
-  const info = freshInfo(observed.servers.get(address), observed.now - INFO_MAX_AGE_MS);
+  const info = freshInfo(observed.servers.get(address), observed.now - REPLY_MAX_AGE_MS);
   return recentReport(observed, master)?.isLeading || info?.role === 'master' ? address : undefined;
 }
 

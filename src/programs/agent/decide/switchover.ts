@@ -5,7 +5,16 @@ import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from 
 import { idle, type PollNeeds, type Step } from './orders.js';
 import { addressOf, isWritable, recentReport, recentReports } from './reports.js';
 import { whyNoSnapshot } from './start.js';
-import { freshInfo, freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
+import {
+  freshInfo,
+  freshView,
+  isOpaque,
+  localServer,
+  majority,
+  REPLY_MAX_AGE_MS,
+  reportedMaster,
+  runningInfo,
+} from './views.js';
 
 /** How long the agent looks for a replica and requests votes before it gives up. Writes continue in the meantime. */
 const PREFLIGHT_TIMEOUT_MS = 3000;
@@ -26,7 +35,6 @@ const MAX_ELECTIONS = 3;
  * are left, and the agent needs some time before that to request a snapshot.
  */
 const HOLD_RESERVE_MS = 38_000;
-const VIEW_MAX_AGE_MS = 1500;
 const MAX_RESULTS = 4;
 
 type SwitchoverCause = 'pod-stopping' | 'requested' | 'sentinel-failover' | 'master-unreachable' | 'gateway-down';
@@ -164,7 +172,7 @@ function unrequestedCause(
   const { plan, now, sentinels, isGatewayDown } = observed;
   if (isGatewayDown && recentReports(observed).some((one) => one.canServe && one.hasCaughtUp)) return 'gateway-down';
   for (const seen of sentinels.values()) {
-    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    const view = freshView(seen, now - REPLY_MAX_AGE_MS);
     // A forced failover from another master is the one that made this server master.
     const isFromHere = view?.isForced && view.monitored === plan.me && view.master === plan.me;
     if (isFromHere && view.epoch >= own.term.epoch) return 'sentinel-failover';

@@ -11,6 +11,8 @@ import type {
 
 /** A peer that has not replied within this time counts as silent. */
 const REPLY_TIMEOUT_MS = 1000;
+/** A reply that is older than this no longer shows the current state of a server or Sentinel. */
+export const REPLY_MAX_AGE_MS = 1500;
 
 export { majority };
 

@@ -10,11 +10,10 @@ import {
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import { isWritable, peerReports } from '../reports.js';
-import { freshInfo, localServer, otherServers } from '../views.js';
+import { freshInfo, localServer, otherServers, REPLY_MAX_AGE_MS } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
 import { isPastReceiving, type ReceivingState, save, WATCH_PEERS, withPromotionOf } from './phase.js';
 
-const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =
   "this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the other site is gone for good";
 const AWAITS_BRIDGE =
