@@ -191,13 +191,18 @@ export class Bridge {
     return step;
   }
 
-  private async runRoutine(observed: ObservedSite): Promise<void> {
+  private async runRoutine(observed: ObservedSite, isPeerCurrent = false): Promise<void> {
     const { replication } = this;
     const { status: peer, claim, failure } = this.peer;
     const { syncedAt } = this.lag;
     const { version, ...record } = observed.status.record;
     const isPeerLost = this.peer.isLost || this.open?.request.command === 'force-promote';
     const { state, text, save, action } = decideRoutine(observed.status, peer, { claim, isPeerLost, now: Date.now() });
+    if (state === 'blocked' && !save && this.summary.state !== 'blocked' && !isPeerCurrent) {
+      // Only a status that was read after this site's can show that the other site lacks data.
+      await this.peer.poll(observed.status.id);
+      return this.runRoutine(observed, true);
+    }
     if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${failure}` });
     else if (state === 'syncing' && lacksHead(observed)) this.describe({ state, text: `${text} ${NO_HEAD}` });
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });

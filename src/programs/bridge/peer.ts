@@ -30,6 +30,7 @@ export class PeerSite {
   failure = 'It has not replied yet.';
   private readonly connection: PolledConnection;
   private repliedAt = performance.now();
+  private lastPoll = Promise.resolve<SiteStatus | undefined>(undefined);
 
   constructor(private readonly endpoint: () => Endpoint) {
     this.connection = new PolledConnection(endpoint, PEER_TIMEOUT_MS);
@@ -40,8 +41,16 @@ export class PeerSite {
     return performance.now() - this.repliedAt >= PEER_LOST_MS;
   }
 
-  /** @param ownId the ID of this site's data set */
-  async poll(ownId: string | undefined): Promise<SiteStatus | undefined> {
+  /**
+   * Requests the status, after any pending request. The other bridge handles one request at a time.
+   * @param ownId the ID of this site's data set
+   */
+  poll(ownId: string | undefined): Promise<SiteStatus | undefined> {
+    this.lastPoll = this.lastPoll.then(() => this.fetchStatus(ownId));
+    return this.lastPoll;
+  }
+
+  private async fetchStatus(ownId: string | undefined): Promise<SiteStatus | undefined> {
     let kind: CommandFailed['kind'] | undefined;
     try {
       const reply: SiteStatus = JSON.parse(await this.connection.ask(SITE_COMMAND));

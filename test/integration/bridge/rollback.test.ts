@@ -2,8 +2,10 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
-import { startSites } from './sites.js';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { SiteStatus } from '../../../src/contract/site.js';
+import { PeerSite } from '../../../src/programs/bridge/peer.js';
+import { SOON, startSites } from './sites.js';
 
 it('a standby follows a restarted site, but not a site on old snapshots', { timeout: 300_000 }, async () => {
   const [east, west] = await startSites();
@@ -35,4 +37,26 @@ it('a standby follows a restarted site, but not a site on old snapshots', { time
   await west.until('following');
   expect(await read()).toBe('value');
   expect(west.log.join()).toContain('keeps a dump');
+});
+
+it('a standby does not take an outdated status of the active site for lost data', { timeout: 180_000 }, async () => {
+  const [east, west] = await startSites();
+  const outdated = (await west.status()).peer as SiteStatus;
+  await east.crash();
+  await sleep(7000);
+  east.start();
+  await east.onMaster('SET', 'key', 'value');
+  await west.until('following');
+
+  // One poll returns a status that was read before the standby's latest sync.
+  let polls = 0;
+  const { poll } = PeerSite.prototype;
+  const spy = vi.spyOn(PeerSite.prototype, 'poll').mockImplementation(async function (this: PeerSite, ownId) {
+    await poll.call(this, ownId);
+    if (ownId !== outdated.id && ++polls === 3) this.status = outdated;
+    return this.status;
+  });
+  onTestFinished(() => spy.mockRestore());
+  await expect.poll(() => polls, SOON).toBeGreaterThan(5);
+  expect(west.log.join('\n')).not.toMatch(/lacks the last|may have lost data/);
 });
