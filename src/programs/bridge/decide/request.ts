@@ -53,9 +53,11 @@ export function decideRequest(
   peer: SiteStatus | undefined,
   now: number,
 ): RequestStep {
+  const { role, term } = site.record;
+  // A refusal means that nothing has changed, but this command may already have demoted the site.
+  if (request.command === 'demote' && role === 'demoted' && !peer) return wait(UNREACHABLE);
   if (request.command === 'demote') return peer ? demote(site, peer, now) : refuse(UNREACHABLE);
   if (request.command === 'follow') return peer ? follow(site, peer, request.skipDump) : refuse(UNREACHABLE);
-  const { role, term } = site.record;
   if (role === 'active') {
     const warning = peer?.record.role === 'active' ? ` ${BOTH_ACTIVE}` : '';
     return site.hasMaster ? finish(`This site is active in term ${term}.${warning}`) : wait('Waiting for a master.');

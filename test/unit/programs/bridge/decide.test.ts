@@ -124,6 +124,10 @@ test.each<[string, SiteStatus, SiteStatus | undefined, string]>([
   expect([state, action ?? (save && `save ${save.role} ${save.term}`)].filter(Boolean).join(': ')).toBe(expected);
 });
 
+test('demote does not report a refusal if the other site stops replying after the demotion', () => {
+  expect(decideRequest({ command: 'demote' }, east(DEMOTED), undefined, 0).do).toBe('wait');
+});
+
 test.each([
   ['a promoted site that refuses the password', { claim: claimOf(west(PROMOTED)) }, 'fenced'],
   ['a standby that refuses the password', { claim: claimOf(west()) }, 'allow-start'],
