@@ -184,6 +184,8 @@ describe.each(SHELLS)('the launcher in the %s shell', (shell) => {
   it('starts a Sentinel with its own config file, independently of the server in the same pod', async () => {
     const pod = new PodFolders({ shell, fake: '[ "$1" = --version ] || { echo "args $*"; sleep 100; }' });
     const [redis, sentinel] = [pod.launch('redis'), pod.launch('sentinel')];
+    await pod.token();
+    await until(() => redis.waits, 'no reader of orders');
     pod.order(`start ${await pod.token('sentinel')}`, 'sentinel');
     const asked = `args ${pod.data}/sentinel/sentinel.conf --sentinel`;
     await until(

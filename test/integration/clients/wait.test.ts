@@ -21,17 +21,27 @@ let replica: PlainServer;
 beforeAll(async () => {
   const [program] = PROGRAMS;
   if (!program) throw new Error('no Redis or Valkey is installed');
-  master = await PlainServer.start(program);
-  replica = await PlainServer.start(program, { config: ['--replicaof', `127.0.0.1 ${master.port}`] });
+  // A replication PING during the pause would make every later WAIT time out, on any connection.
+  master = await PlainServer.start(program, { config: ['--repl-ping-replica-period', '3600'] });
+  replica = await PlainServer.start(program, {
+    config: ['--replicaof', `127.0.0.1 ${master.port}`, '--repl-timeout', '7200'],
+  });
   await vi.waitUntil(async () => String(await master.ask('INFO', 'replication')).includes('state=online'), 30_000);
 }, 60_000);
 
 afterAll(() => Promise.all([master?.remove(), replica?.remove()]));
 
+/** Whether the replica has acknowledged the master's whole replication stream. */
+async function isAcknowledged(): Promise<boolean> {
+  const info = String(await master.ask('INFO', 'replication'));
+  return /,offset=(\d+)/.exec(info)?.[1] === /master_repl_offset:(\d+)/.exec(info)?.[1];
+}
+
 /** Runs the program twice: with a healthy replica, and with a replica that receives no writes. */
 async function repliesOf(command: Command, folder: string): Promise<string[]> {
   const reply = async () => (await run(command, folder, { PORT: String(master.port) })).stdout.trim();
   const healthy = await reply();
+  await vi.waitUntil(isAcknowledged, 30_000);
   await replica.ask('CLIENT', 'PAUSE', String(TIMEOUT_MS), 'WRITE');
   try {
     return [healthy, await reply()];

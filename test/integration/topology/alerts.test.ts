@@ -40,8 +40,11 @@ function writeMuch(rehearsal: Rehearsal, master: string): () => Promise<void> {
   const value = 'x'.repeat(96_000);
   let count = 0;
   return repeatDuringTest(async () => {
-    for (let i = 0; i < 3; i++) await rehearsal.view.redis(master, 'SET', `much:${count++ % KEYS}`, value);
-    if (count > KEYS) await sleep(200);
+    // The writes overlap with the pause, so that the rate does not drop on a slow machine.
+    const writes = Array.from({ length: 3 }, () =>
+      rehearsal.view.redis(master, 'SET', `much:${count++ % KEYS}`, value),
+    );
+    await Promise.all([...writes, sleep(count > KEYS ? 200 : 0)]);
   });
 }
 

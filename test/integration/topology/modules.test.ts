@@ -25,7 +25,7 @@ const INDEX = 'shop:index';
 const SHOP = { user: 'shop', password: 'shop’s own' };
 const SECRET = { password: 'the topology’s', shop: SHOP.password, verification: 'its own' };
 const auth = Auth.fromSecret(undefined, {
-  users: [{ name: 'shop', keys: ['shop:*'], commands: ['+ft.create', '+ft.add', '+ft.search', '+ping'] }],
+  users: [{ name: 'shop', keys: ['shop:*'], commands: ['+ft.create', '+ft.safeadd', '+ft.search', '+ping'] }],
 });
 
 /** Returns the documents that a search on a pod finds. */
@@ -70,7 +70,8 @@ it.skipIf(!MODULE)(
     const stop = repeatDuringTest(async () => {
       last++;
       const document = `shop:${last}`;
-      const added = await asShop(writesTo, 'FT.ADD', INDEX, document, '1.0', 'FIELDS', 'title', `hello ${last}`);
+      // FT.ADD indexes on another thread, so a full sync that forks during that command can miss its document.
+      const added = await asShop(writesTo, 'FT.SAFEADD', INDEX, document, '1.0', 'FIELDS', 'title', `hello ${last}`);
       if (added.kind !== 'reply') throw new Error(added.kind);
       while (!(await onSome(document)));
       confirmed.push(document);
@@ -91,8 +92,12 @@ it.skipIf(!MODULE)(
     // only replicated.
     const everywhere = async () => {
       for (const pod of rehearsal.servers) {
-        const isThere = async () => (await lacking(rehearsal, pod, confirmed)).length === 0;
-        await rehearsal.until(isThere, `${pod} does not find every document`);
+        let missing: string[] = [];
+        const isThere = async () => {
+          missing = await lacking(rehearsal, pod, confirmed);
+          return missing.length === 0;
+        };
+        await rehearsal.until(isThere, () => `${pod} does not find ${missing} of ${confirmed.length} documents`);
       }
     };
     await everywhere();

@@ -14,13 +14,21 @@ import { healthyRehearsal } from './rehearsed.js';
 import { onVolume } from './volume.js';
 
 const DAMAGES = {
-  truncated: (bytes: Buffer) => bytes.subarray(0, Math.floor(0.8 * bytes.length)),
-  'zero-filled at its end': (bytes: Buffer) => bytes.fill(0, Math.floor(0.8 * contentLength(bytes))),
+  truncated: (bytes: Buffer) => bytes.subarray(0, startOfTail(bytes.length)),
+  'zero-filled at its end': (bytes: Buffer) => bytes.fill(0, startOfTail(contentLength(bytes))),
   'corrupted in the middle': (bytes: Buffer) => {
     const middle = Math.floor(contentLength(bytes) / 2);
     return bytes.fill(0xee, middle, Math.min(middle + 32, bytes.length));
   },
 };
+
+/**
+ * Returns the start of the last fifth of a file, or of its last 1,500 bytes if that is less. Each server has rewritten its
+ * AOF at another time, so only a fixed number of bytes removes the same writes from each incremental file.
+ */
+function startOfTail(length: number): number {
+  return Math.max(Math.floor(0.8 * length), length - 1500);
+}
 
 function contentLength(bytes: Buffer): number {
   return bytes.findLastIndex((byte) => byte !== 0) + 1;
