@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-a66a4b5a
-      ConfigMap/application-agent-3506194e
+      ConfigMap/application-agent-32f4f030
+      ConfigMap/application-agent-db88a220
       ConfigMap/application-config-3ad44e92
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -916,9 +916,9 @@ spec:
               - configMap:
                   name: application-config-3ad44e92
               - configMap:
-                  name: application-agent-a66a4b5a
+                  name: application-agent-32f4f030
               - configMap:
-                  name: application-agent-3506194e
+                  name: application-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

@@ -679,8 +679,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-a66a4b5a
-      ConfigMap/cache-agent-3506194e
+      ConfigMap/cache-agent-32f4f030
+      ConfigMap/cache-agent-db88a220
       ConfigMap/cache-auth-06be6ffc
       ConfigMap/cache-config-60f32488
       ConfigMap/cache-verify-882c446b
@@ -1055,9 +1055,9 @@ spec:
               - configMap:
                   name: cache-config-60f32488
               - configMap:
-                  name: cache-agent-a66a4b5a
+                  name: cache-agent-32f4f030
               - configMap:
-                  name: cache-agent-3506194e
+                  name: cache-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

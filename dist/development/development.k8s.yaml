@@ -566,8 +566,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-a66a4b5a
-      ConfigMap/development-agent-3506194e
+      ConfigMap/development-agent-32f4f030
+      ConfigMap/development-agent-db88a220
       ConfigMap/development-config-8d852b23
       ConfigMap/development-verify-882c446b
       ConfigMap/development-verify-cc670c77
@@ -942,9 +942,9 @@ spec:
               - configMap:
                   name: development-config-8d852b23
               - configMap:
-                  name: development-agent-a66a4b5a
+                  name: development-agent-32f4f030
               - configMap:
-                  name: development-agent-3506194e
+                  name: development-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

@@ -623,8 +623,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-a66a4b5a
-      ConfigMap/observed-agent-3506194e
+      ConfigMap/observed-agent-32f4f030
+      ConfigMap/observed-agent-db88a220
       ConfigMap/observed-config-0f8eeffa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-882c446b
@@ -1044,9 +1044,9 @@ spec:
               - configMap:
                   name: observed-config-0f8eeffa
               - configMap:
-                  name: observed-agent-a66a4b5a
+                  name: observed-agent-32f4f030
               - configMap:
-                  name: observed-agent-3506194e
+                  name: observed-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

@@ -579,8 +579,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-a66a4b5a
-      ConfigMap/production-agent-3506194e
+      ConfigMap/production-agent-32f4f030
+      ConfigMap/production-agent-db88a220
       ConfigMap/production-config-f4449c74
       ConfigMap/production-verify-882c446b
       ConfigMap/production-verify-cc670c77
@@ -952,9 +952,9 @@ spec:
               - configMap:
                   name: production-config-f4449c74
               - configMap:
-                  name: production-agent-a66a4b5a
+                  name: production-agent-32f4f030
               - configMap:
-                  name: production-agent-3506194e
+                  name: production-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

@@ -601,8 +601,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-a66a4b5a
-      ConfigMap/secure-agent-3506194e
+      ConfigMap/secure-agent-32f4f030
+      ConfigMap/secure-agent-db88a220
       ConfigMap/secure-config-2f63c968
       ConfigMap/secure-verify-882c446b
       ConfigMap/secure-verify-cc670c77
@@ -1057,9 +1057,9 @@ spec:
               - configMap:
                   name: secure-config-2f63c968
               - configMap:
-                  name: secure-agent-a66a4b5a
+                  name: secure-agent-32f4f030
               - configMap:
-                  name: secure-agent-3506194e
+                  name: secure-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288

@@ -546,8 +546,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-a66a4b5a
-      ConfigMap/shard-a-agent-3506194e
+      ConfigMap/shard-a-agent-32f4f030
+      ConfigMap/shard-a-agent-db88a220
       ConfigMap/shard-a-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -912,9 +912,9 @@ spec:
               - configMap:
                   name: shard-a-config-a27a4ae0
               - configMap:
-                  name: shard-a-agent-a66a4b5a
+                  name: shard-a-agent-32f4f030
               - configMap:
-                  name: shard-a-agent-3506194e
+                  name: shard-a-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288
@@ -1618,8 +1618,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-a66a4b5a
-      ConfigMap/shard-b-agent-3506194e
+      ConfigMap/shard-b-agent-32f4f030
+      ConfigMap/shard-b-agent-db88a220
       ConfigMap/shard-b-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1984,9 +1984,9 @@ spec:
               - configMap:
                   name: shard-b-config-a27a4ae0
               - configMap:
-                  name: shard-b-agent-a66a4b5a
+                  name: shard-b-agent-32f4f030
               - configMap:
-                  name: shard-b-agent-3506194e
+                  name: shard-b-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288
@@ -2690,8 +2690,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-a66a4b5a
-      ConfigMap/shard-c-agent-3506194e
+      ConfigMap/shard-c-agent-32f4f030
+      ConfigMap/shard-c-agent-db88a220
       ConfigMap/shard-c-config-a27a4ae0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -3056,9 +3056,9 @@ spec:
               - configMap:
                   name: shard-c-config-a27a4ae0
               - configMap:
-                  name: shard-c-agent-a66a4b5a
+                  name: shard-c-agent-32f4f030
               - configMap:
-                  name: shard-c-agent-3506194e
+                  name: shard-c-agent-db88a220
         - name: auth
           secret:
             defaultMode: 288
