@@ -37,9 +37,11 @@ it('keeps the only replica running until another is in sync', { tags: 'long' }, 
 
 it('switches over even if the master has reached maxclients', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed();
-  rehearsal.start();
   // The limit leaves room for the agent, the replicas and the Sentinels. The test fills the remaining slots.
-  for (const pod of rehearsal.servers) addToConfiguration(rehearsal, pod, 'maxclients 60');
+  for (const pod of rehearsal.servers) {
+    rehearsal.start([pod]);
+    addToConfiguration(rehearsal, pod, 'maxclients 60');
+  }
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
   const fillers = await Promise.all(
