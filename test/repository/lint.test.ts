@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from './docs/support/pages.js';
 
-const DECIDE = 'src/programs/agent/decide';
+const DECIDE = 'src/programs/agent/election/decide';
 
 /** Runs an npm script in a new project that has this repository's lint configuration and only the given sources. */
 function runScript(args: readonly string[], files: Record<string, string>) {
@@ -25,11 +25,11 @@ function runScript(args: readonly string[], files: Record<string, string>) {
 it('rejects forbidden imports, including type imports, subfolders and indirect imports', () => {
   const { status, output } = runScript(['lint:imports'], {
     [`${DECIDE}/reads.ts`]: "import { readFileSync } from 'node:fs';",
-    [`${DECIDE}/nested/indirect.ts`]: "import type { Policy } from '../../../../contract/policy.js';",
-    [`${DECIDE}/allowed.ts`]: "import { PORT } from '../../../contract/ports.js';",
+    [`${DECIDE}/nested/indirect.ts`]: "import type { Policy } from '../../../../../contract/policy.js';",
+    [`${DECIDE}/allowed.ts`]: "import { PORT } from '../../../../contract/ports.js';",
     'src/programs/mover/decide/acts.ts': "import { main } from '../main.js';",
     'src/programs/mover/main.ts': "import type { Chart } from '../../constructs/chart.js';",
-    'src/programs/agent/drive/nested/dials.ts': "import type { Socket } from 'node:net';",
+    'src/programs/agent/loop/drive/nested/dials.ts': "import type { Socket } from 'node:net';",
     'src/constructs/chart.ts': "export type { Status } from '../programs/agent/status.js';",
     'src/cli/status.ts': "import type { Status } from '../programs/agent/status.js';",
     'src/contract/policy.ts': "import { isIP } from 'node:net';",
@@ -45,7 +45,7 @@ it('rejects forbidden imports, including type imports, subfolders and indirect i
     `decide-is-pure: ${DECIDE}/nested/indirect.ts`,
     `decide-is-pure: ${DECIDE}/reads.ts`,
     'decide-is-pure: src/programs/mover/decide/acts.ts',
-    'drive-has-no-io: src/programs/agent/drive/nested/dials.ts',
+    'drive-has-no-io: src/programs/agent/loop/drive/nested/dials.ts',
     'programs-imports: src/programs/mover/main.ts',
   ]);
   expect(status).not.toBe(0);

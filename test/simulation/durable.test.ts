@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Differences } from '../../src/simulator/model/agent.js';
-import { drawSetting } from '../../src/simulator/model/setting.js';
-import { World } from '../../src/simulator/model/world.js';
+import type { Differences } from '../../simulator/model/agent.js';
+import { drawSetting } from '../../simulator/model/setting.js';
+import { World } from '../../simulator/model/world.js';
 
 /** Cuts the master and one replica off from the other three servers, and returns the number of lost acknowledged writes. */
 function lostInPartition(differences: Differences): number {

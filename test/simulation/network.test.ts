@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { EventQueue } from '../../src/simulator/model/events.js';
-import { SimulatedNetwork } from '../../src/simulator/model/network.js';
-import { Random } from '../../src/simulator/model/random.js';
+import { EventQueue } from '../../simulator/model/events.js';
+import { SimulatedNetwork } from '../../simulator/model/network.js';
+import { Random } from '../../simulator/model/random.js';
 
 function networkOf(hosts: number) {
   const events = new EventQueue();

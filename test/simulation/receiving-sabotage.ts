@@ -1,4 +1,4 @@
-import type { ObservedIncarnation, ObservedState } from '../../src/programs/agent/decide/observed-state.js';
+import type { ObservedIncarnation, ObservedState } from '../../src/programs/agent/state/observed-state.js';
 import { type Sabotage, withObserved, withOrders, withServers } from './sabotage.js';
 
 function withIncarnation(

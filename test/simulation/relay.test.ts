@@ -1,13 +1,13 @@
 // The relay's real logic with simulated servers. There are no agents, so no fence hides a mistake of the relay.
 
 import { expect, it } from 'vitest';
-import { readRequest } from '../../src/simulator/model/clients.js';
-import type { RelayedRequest, SimulatedRelay } from '../../src/simulator/model/relay.js';
-import type { SimulatedServer } from '../../src/simulator/model/server.js';
-import { handleWrite } from '../../src/simulator/model/server-commands.js';
-import { drawSetting } from '../../src/simulator/model/setting.js';
-import { SimulatedVolume } from '../../src/simulator/model/volume.js';
-import { World } from '../../src/simulator/model/world.js';
+import { readRequest } from '../../simulator/model/clients.js';
+import type { RelayedRequest, SimulatedRelay } from '../../simulator/model/relay.js';
+import type { SimulatedServer } from '../../simulator/model/server.js';
+import { handleWrite } from '../../simulator/model/server-commands.js';
+import { drawSetting } from '../../simulator/model/setting.js';
+import { SimulatedVolume } from '../../simulator/model/volume.js';
+import { World } from '../../simulator/model/world.js';
 
 const SEEDS = Array.from({ length: 30 }, (_, index) => index + 1);
 

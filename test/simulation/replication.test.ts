@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { handleWrite } from '../../src/simulator/model/server-commands.js';
+import { handleWrite } from '../../simulator/model/server-commands.js';
 import { SimulatedTopology } from './support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: 5 }, (_, index) => index + 1);

@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { drawSetting } from '../../src/simulator/model/setting.js';
-import { runSeed } from '../../src/simulator/random/run.js';
+import { drawSetting } from '../../simulator/model/setting.js';
+import { runSeed } from '../../simulator/random/run.js';
 import { share } from '../support/long.js';
 import { RECEIVING_SABOTAGES } from './receiving-sabotage.js';
 import { SABOTAGES, type Sabotage } from './sabotage.js';

@@ -1,19 +1,19 @@
-import { decide } from '../../src/programs/agent/decide/agent.js';
+import type { Differences } from '../../simulator/model/agent.js';
+import type { Invariant } from '../../simulator/model/environment.js';
+import type { Setting, SettingOptions } from '../../simulator/model/setting.js';
+import type { FaultKind } from '../../simulator/random/faults.js';
+import { decidePassword } from '../../src/programs/agent/credentials/decide/password.js';
+import { decide } from '../../src/programs/agent/loop/decide/agent.js';
+import type { Decide } from '../../src/programs/agent/loop/drive/driver.js';
+import { decideStaleVotes } from '../../src/programs/agent/sentinel/decide/stale-votes.js';
 import type {
   ObservedAgent,
   ObservedSentinel,
   ObservedServer,
   ObservedState,
-} from '../../src/programs/agent/decide/observed-state.js';
-import type { Order } from '../../src/programs/agent/decide/orders.js';
-import { decidePassword } from '../../src/programs/agent/decide/password.js';
-import { decideRenewal, type RenewalObservation } from '../../src/programs/agent/decide/renewal.js';
-import { decideStaleVotes } from '../../src/programs/agent/decide/stale-votes.js';
-import type { Decide } from '../../src/programs/agent/drive/driver.js';
-import type { Differences } from '../../src/simulator/model/agent.js';
-import type { Invariant } from '../../src/simulator/model/environment.js';
-import type { Setting, SettingOptions } from '../../src/simulator/model/setting.js';
-import type { FaultKind } from '../../src/simulator/random/faults.js';
+} from '../../src/programs/agent/state/observed-state.js';
+import type { Order } from '../../src/programs/agent/state/orders.js';
+import { decideRenewal, type RenewalObservation } from '../../src/programs/agent/tls/decide/renewal.js';
 
 /** A safeguard that is removed on purpose, to prove that the simulation detects its absence. */
 export interface Sabotage {

@@ -1,4 +1,4 @@
-// Copies the decision tables from the docstrings in src/programs/agent/decide into docs/internals.md. A table goes
+// Copies the decision tables from the docstrings in src/programs/agent into docs/internals.md. A table goes
 // between `<!-- table: NAME -->` and `<!-- end -->`, where NAME is the source file without its extension. `<!-- table:
 // NAME 2 -->` selects the file's second table.
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,7 @@ function trimmed(cell) {
 export function withTables(page, read = readDecision) {
   return page.replaceAll(MARKED, (_, name, which = '1') => {
     const table = tablesOf(read(name))[Number(which) - 1];
-    if (!table) throw new Error(`decide/${name}.ts has no table ${which} in a comment`);
+    if (!table) throw new Error(`${name}.ts has no table ${which} in a comment`);
     const mark = `<!-- table: ${name}${which === '1' ? '' : ` ${which}`} -->`;
     return [mark, '', ...table, '', '<!-- end -->'].join('\n');
   });
@@ -51,7 +51,7 @@ export function marksOf(page) {
 }
 
 function readDecision(name) {
-  return readFileSync(join(root, 'src/programs/agent/decide', `${name}.ts`), 'utf8');
+  return readFileSync(join(root, 'src/programs/agent', `${name}.ts`), 'utf8');
 }
 
 if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {

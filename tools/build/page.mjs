@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 import { root } from './asset-plugins.mjs';
 import { asComment, noticesOf } from './notices.mjs';
 
-const FOLDER = join(root, 'src/simulator/web');
+const FOLDER = join(root, 'simulator/web');
 const require = createRequire(import.meta.url);
 
 /**
@@ -29,7 +29,7 @@ const NODE_SHIMS = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 export async function buildPage(allNotices = new Set()) {
   const result = await build({
     absWorkingDir: root,
-    entryPoints: ['src/simulator/web/main.ts'],
+    entryPoints: ['simulator/web/main.ts'],
     bundle: true,
     minify: true,
     write: false,

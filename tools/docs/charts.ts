@@ -1,6 +1,6 @@
-import { chartSvg, seriesOf, type TimedText } from '../../src/simulator/scenarios/chart.js';
-import { InteractiveSession } from '../../src/simulator/scenarios/session.js';
-import { DEFAULT_URL_STATE, type UrlState } from '../../src/simulator/scenarios/url-state.js';
+import { chartSvg, seriesOf, type TimedText } from '../../simulator/scenarios/chart.js';
+import { InteractiveSession } from '../../simulator/scenarios/session.js';
+import { DEFAULT_URL_STATE, type UrlState } from '../../simulator/scenarios/url-state.js';
 
 export interface DocsChart {
   /** The file name in docs/pictures, without the extension. */

@@ -1,6 +1,6 @@
-import { quantile } from '../../src/simulator/scenarios/job.js';
-import type { Measured, Medians } from '../../src/simulator/scenarios/measured.js';
-import type { Shape } from '../../src/simulator/scenarios/shape.js';
+import { quantile } from '../../simulator/scenarios/job.js';
+import type { Measured, Medians } from '../../simulator/scenarios/measured.js';
+import type { Shape } from '../../simulator/scenarios/shape.js';
 
 type Profile = Shape['profile'];
 

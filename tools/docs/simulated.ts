@@ -1,10 +1,10 @@
+import { CATALOGUE } from '../../simulator/scenarios/catalogue.js';
+import type { ResultRow, SimulationJob } from '../../simulator/scenarios/job.js';
+import { agrees, type Medians, measuredOf } from '../../simulator/scenarios/measured.js';
+import { time } from '../../simulator/scenarios/report.js';
+import { shapeOf } from '../../simulator/scenarios/shape.js';
 import { Profile } from '../../src/constructs/server/profile.js';
 import { Topology } from '../../src/constructs/topology/settings.js';
-import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
-import type { ResultRow, SimulationJob } from '../../src/simulator/scenarios/job.js';
-import { agrees, type Medians, measuredOf } from '../../src/simulator/scenarios/measured.js';
-import { time } from '../../src/simulator/scenarios/report.js';
-import { shapeOf } from '../../src/simulator/scenarios/shape.js';
 
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 

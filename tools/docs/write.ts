@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runJob } from '../../src/simulator/scenarios/job.js';
+import { runJob } from '../../simulator/scenarios/job.js';
 import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
 import { CHARTS, renderChart } from './charts.js';
@@ -35,7 +35,7 @@ rewrite('docs/cli.md', (page) => {
 
 const report = JSON.parse(readFileSync(join(ROOT, 'bench/records/report.json'), 'utf8'));
 const medians = extract(report);
-writeFileSync(join(ROOT, 'src/simulator/scenarios/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
+writeFileSync(join(ROOT, 'simulator/scenarios/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
 
 mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of CHARTS) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), renderChart(picture));

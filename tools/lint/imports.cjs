@@ -1,8 +1,8 @@
 // The import rules of src/, for dependency-cruiser. They apply to type imports and to subfolders too.
 
-const DECIDE = '^src/programs/[^/]+/decide/';
+const DECIDE = '^src/programs/.+/decide/';
 const PROTOCOL = '^src/programs/agent/protocol/';
-const DRIVE = '^src/programs/[^/]+/drive/';
+const DRIVE = '^src/programs/.+/drive/';
 /**
  * The modules that code in a `decide/` folder may import. biome.json bans clocks, timers and randomness in the same
  * modules.
@@ -11,7 +11,7 @@ const PURE = [
   DECIDE,
   PROTOCOL,
   '^src/contract/(?!backups/)',
-  '^src/programs/agent/common/events\\.ts$',
+  '^src/programs/agent/state/',
   '^src/redis/(info|outcome)\\.ts$',
 ];
 
@@ -22,8 +22,7 @@ const LAYERS = {
   programs: ['contract', 'redis'],
   constructs: ['contract', 'redis'],
   'topology-file': ['contract', 'constructs'],
-  simulator: ['contract', 'redis', 'programs', 'constructs', 'topology-file'],
-  cli: ['contract', 'redis', 'constructs', 'topology-file', 'simulator'],
+  cli: ['contract', 'redis', 'constructs', 'topology-file'],
 };
 
 const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
@@ -62,26 +61,7 @@ const rules = [
     'verification',
     'topology',
   ]),
-  ...orderRules('programs/agent', [
-    'common',
-    'protocol',
-    'decide',
-    'drive',
-    'config',
-    'storage',
-    'discovery',
-    'tls',
-    'render',
-    'auth',
-    'agent-context',
-    'observe',
-    'report',
-    'act',
-    'agent',
-    'http',
-    'commands',
-    'main',
-  ]),
+  ...orderRules('programs/agent', ['common', 'protocol', 'agent-context', 'agent', 'http', 'commands', 'main']),
   {
     name: 'no-cycles',
     comment: 'Move what both files need, including types, to a third file.',

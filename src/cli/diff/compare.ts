@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { recorded } from '../../simulator/scenarios/measured.js';
+import { recorded } from '../../../simulator/scenarios/measured.js';
 import { asInvoked, type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
 import { objectsTogether, topologiesIn } from '../shared/manifest-input.js';

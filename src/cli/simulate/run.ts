@@ -2,15 +2,15 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../../simulator/scenarios/catalogue.js';
+import type { JobProgress, SimulationJob } from '../../../simulator/scenarios/job.js';
+import type { ClusterSize } from '../../../simulator/scenarios/placement.js';
+import type { Shape } from '../../../simulator/scenarios/shape.js';
+import type { UrlState } from '../../../simulator/scenarios/url-state.js';
+import { parseSeeds } from '../../../simulator/seeds.js';
 import { nearest } from '../../constructs/schema/nearest.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { alignColumns } from '../../contract/table.js';
-import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../simulator/scenarios/catalogue.js';
-import type { JobProgress, SimulationJob } from '../../simulator/scenarios/job.js';
-import type { ClusterSize } from '../../simulator/scenarios/placement.js';
-import type { Shape } from '../../simulator/scenarios/shape.js';
-import type { UrlState } from '../../simulator/scenarios/url-state.js';
-import { parseSeeds } from '../../simulator/seeds.js';
 import { parseTopology } from '../../topology-file/load.js';
 import type { simulateCommand } from '../commands/local.js';
 import { isName, pathOf } from '../shared/charts.js';
@@ -45,7 +45,7 @@ export async function run(operand: string | undefined, options: SimulateOptions)
     return;
   }
   // The simulator is a separate bundle, which is loaded only for this command.
-  const simulator = await import('../../simulator/scenarios/simulate.js');
+  const simulator = await import('../../../simulator/scenarios/simulate.js');
   const { rowsAsData, shapeOf, simulate, tableText, timelineText } = simulator;
   if (operand === undefined)
     throw new UsageError(

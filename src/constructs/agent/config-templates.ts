@@ -1,5 +1,5 @@
 // The templates for redis.conf and sentinel.conf, as they appear in the manifest. The agent only fills in their
-// placeholders (programs/agent/render/config-files.ts), so a reviewer sees the lines that the processes run with.
+// placeholders (programs/agent/config/config-files.ts), so a reviewer sees the lines that the processes run with.
 import type { AgentFacts, AuthFacts } from './environment.js';
 
 /** The settings that decide which lines the templates have. */

@@ -1,10 +1,10 @@
-import type { Accounts } from './auth/accounts.js';
-import type { Passwords, UserPasswords } from './auth/passwords.js';
 import type { Clock } from './common/clock.js';
-import type { AgentEvent } from './common/events.js';
 import type { AgentSettings } from './config/agent-settings.js';
-import type { PodConfig } from './decide/observed-state.js';
-import type { MemberNames } from './discovery/dns.js';
+import type { Accounts } from './credentials/accounts.js';
+import type { Passwords, UserPasswords } from './credentials/passwords.js';
+import type { MemberNames } from './peers/dns.js';
+import type { AgentEvent } from './state/events.js';
+import type { PodConfig } from './state/observed-state.js';
 import type { EndpointResolver, TlsStore } from './tls/tls-store.js';
 
 export interface AgentContext {

@@ -19,7 +19,7 @@ export const NO_POSITIONS: Sabotage = {
   name: 'the comparison of positions',
   file: 'agent.cjs',
   to: {
-    source: 'decide/selection.ts',
+    source: 'election/decide/selection.ts',
     from: RANKING,
     to: `${RANKING}  const empty = ranked.find(({ position }) => position.epoch === 0 && position.maxEpoch > 0);
   if (empty) return { choice: choiceOf(empty), isCertain: false };\n`,

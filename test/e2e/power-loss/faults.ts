@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Random } from '../../../simulator/model/random.js';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
-import { storeSwitchoverRequest } from '../../../src/programs/agent/observe/switchover-request.js';
-import type { Random } from '../../../src/simulator/model/random.js';
+import { storeSwitchoverRequest } from '../../../src/programs/agent/election/switchover-request.js';
 import type { Machines } from '../../support/machines/machines.js';
 import type { ContainerName, Traffic } from '../../support/rehearsal-network.js';
 

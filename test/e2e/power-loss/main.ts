@@ -13,8 +13,8 @@
 
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
+import { Random } from '../../../simulator/model/random.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Random } from '../../../src/simulator/model/random.js';
 import { synthesizeWith } from '../../support/checkout.js';
 import { testedCommit } from '../../support/commit.js';
 import { canRunMachines, Machines } from '../../support/machines/machines.js';

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Random } from '../../../simulator/model/random.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { within } from '../../../src/redis/timer.js';
-import type { Random } from '../../../src/simulator/model/random.js';
 import { jobOptions } from '../../integration/restore/job-options.js';
 import { foreignBackup } from '../../integration/restore/support.js';
 import { populate } from '../../integration/topology/support/data.js';

@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Random } from '../../../src/simulator/model/random.js';
+import type { Random } from '../../../simulator/model/random.js';
 import type { Machines } from '../../support/machines/machines.js';
 import type { Linearizability } from '../durability/history.js';
 import { Workload } from '../durability/workload.js';

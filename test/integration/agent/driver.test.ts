@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { newLocalUser } from '../../../src/programs/agent/act/role-changer.js';
 import { Agent } from '../../../src/programs/agent/agent.js';
+import { newLocalUser } from '../../../src/programs/agent/election/role-changer.js';
 import { WaitTracker } from '../../../src/programs/agent/report/log.js';
 import { RecordFile } from '../../../src/programs/agent/storage/record-file.js';
 import { freshAddress } from '../../support/agent/addresses.js';

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Engines } from '../../../src/programs/agent/act/engines.js';
-import { Executor, SentinelOrders } from '../../../src/programs/agent/act/executor.js';
-import { newLocalUser, RoleChanger } from '../../../src/programs/agent/act/role-changer.js';
-import { MARK_CHANGES } from '../../../src/programs/agent/decide/maintenance.js';
-import type { Order } from '../../../src/programs/agent/decide/orders.js';
+import { newLocalUser, RoleChanger } from '../../../src/programs/agent/election/role-changer.js';
+import type { Engines } from '../../../src/programs/agent/engine/engines.js';
+import { Executor, SentinelOrders } from '../../../src/programs/agent/loop/executor.js';
+import { MARK_CHANGES } from '../../../src/programs/agent/replication/decide/maintenance.js';
+import type { Order } from '../../../src/programs/agent/state/orders.js';
 import { readManifest } from '../../../src/programs/agent/storage/append-only.js';
 import { checkIncrements } from '../../../src/programs/agent/storage/increments.js';
 import { VolumeFacts } from '../../../src/programs/agent/storage/volume-writes.js';

@@ -8,7 +8,7 @@ import {
   readSentinelConf,
   redisConf,
   sentinelConf,
-} from '../../../src/programs/agent/render/config-files.js';
+} from '../../../src/programs/agent/config/config-files.js';
 import type { TlsConfig } from '../../../src/programs/agent/tls/tls-store.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';

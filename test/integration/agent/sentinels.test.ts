@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
-import { SentinelOrders } from '../../../src/programs/agent/act/executor.js';
-import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
-import { sentinelEvents } from '../../../src/programs/agent/observe/subscription.js';
+import { sentinelEvents } from '../../../src/programs/agent/engine/subscription.js';
+import { SentinelOrders } from '../../../src/programs/agent/loop/executor.js';
+import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';
 import { Front } from '../../../src/programs/gateway/front/front.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../support/agent/addresses.js';

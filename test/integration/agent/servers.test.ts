@@ -1,8 +1,8 @@
 import { connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CONFIRM_CHANNEL } from '../../../src/contract/agent-keys.js';
-import type { EngineProcess } from '../../../src/programs/agent/decide/observed-state.js';
-import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
+import type { EngineProcess } from '../../../src/programs/agent/state/observed-state.js';
+import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';

@@ -18,7 +18,7 @@ import {
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
-import type { AgentEvent } from '../../../src/programs/agent/common/events.js';
+import type { AgentEvent } from '../../../src/programs/agent/state/events.js';
 import { noteSnapshot } from '../../../src/programs/agent/storage/data-files.js';
 import { readChecksums, recordChecksums } from '../../../src/programs/agent/storage/increments.js';
 import { planSalvage } from '../../../src/programs/agent/storage/salvage-plan.js';

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { serverBindOf } from '../../../src/programs/agent/act/relay-access.js';
+import { serverBindOf } from '../../../src/programs/agent/clients/relay-access.js';
 import { ask } from '../../../src/redis/connection.js';
 import { encode } from '../../../src/redis/encode.js';
 import { replicaPeers } from '../../../src/redis/sentinel.js';

@@ -11,7 +11,7 @@ import { GATEWAY_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../../src/c
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';
 import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
-import { testConnections } from '../../../src/programs/agent/report/connections.js';
+import { testConnections } from '../../../src/programs/agent/health/connections.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { podOf, RunningMover, receivingTopology, topologySide } from '../mover/support/migration.js';

@@ -5,9 +5,9 @@
 import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { Random } from '../../../simulator/model/random.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
-import { Random } from '../../../src/simulator/model/random.js';
 import { startServer } from '../../support/agent/engine.js';
 import { patchedAgent } from '../../support/patched-agent.js';
 import { commandFor } from './support/command.js';
@@ -22,7 +22,7 @@ const NEEDS_OPERATOR = /waiting [^\n]*See the runbook/;
 
 /** Makes every election choose the worst server, and consider that choice proven. */
 const REVERSED_RANKING = {
-  source: 'decide/selection.ts',
+  source: 'election/decide/selection.ts',
   from: '  const [best] = ranked;\n',
   to: `const [best] = ranked;
     if (lastTerm.epoch > 0 && ranked.length > 1) return { choice: choiceOf(ranked.at(-1)), isCertain: true };\n`,

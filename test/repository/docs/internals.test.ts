@@ -5,11 +5,11 @@ import { EVENTS } from '../../../src/contract/agent-events.js';
 import { marksOf, tablesOf, withTables } from '../../../tools/build/docs.mjs';
 import { read, root } from './support/pages.js';
 
-const DECIDE = join(root, 'src/programs/agent/decide');
+const AGENT = join(root, 'src/programs/agent');
 const page = read('docs/internals.md');
-const decisions = readdirSync(DECIDE, { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts'))
-  .map((file) => ({ name: file.replace('.ts', ''), tables: tablesOf(readFileSync(join(DECIDE, file), 'utf8')) }));
+const decisions = readdirSync(AGENT, { recursive: true, encoding: 'utf8' })
+  .filter((file) => /(decide|state)\/.*\.ts$/.test(file))
+  .map((file) => ({ name: file.replace('.ts', ''), tables: tablesOf(readFileSync(join(AGENT, file), 'utf8')) }));
 
 describe('the decision tables', () => {
   it('match the docstrings (`npm run docs` updates them)', () => {
@@ -54,9 +54,7 @@ describe('copying a table', () => {
   });
 
   it('fails if the source has no such table', () => {
-    expect(() => withTables('<!-- table: one 3 -->\n<!-- end -->', () => source)).toThrow(
-      'decide/one.ts has no table 3',
-    );
+    expect(() => withTables('<!-- table: one 3 -->\n<!-- end -->', () => source)).toThrow('one.ts has no table 3');
   });
 });
 

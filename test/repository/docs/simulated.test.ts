@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { CATALOGUE } from '../../../src/simulator/scenarios/catalogue.js';
-import { rowOf } from '../../../src/simulator/scenarios/job.js';
-import { measure } from '../../../src/simulator/scenarios/scenario-run.js';
+import { CATALOGUE } from '../../../simulator/scenarios/catalogue.js';
+import { rowOf } from '../../../simulator/scenarios/job.js';
+import { measure } from '../../../simulator/scenarios/scenario-run.js';
 import { jobOfPage, lineOf } from '../../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 

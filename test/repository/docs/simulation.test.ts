@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KINDS } from '../../../src/simulator/random/faults.js';
+import { KINDS } from '../../../simulator/random/faults.js';
 import { read } from './support/pages.js';
 
 const page = read('docs/simulation.md');
@@ -13,12 +13,12 @@ it('lists exactly the fault kinds of the simulator', () => {
 it.each([
   [
     'invariant',
-    'src/simulator/model/environment.ts',
+    'simulator/model/environment.ts',
     /export type Invariant =\n([\s\S]*?);/,
     'What must hold',
     /^\| ([a-z -]+) \| /gim,
   ],
-  ['severity', 'src/simulator/model/setting.ts', /export const SEVERITIES = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
+  ['severity', 'simulator/model/setting.ts', /export const SEVERITIES = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
 ])('lists every %s of the simulator and no others', (_, source, type, heading, cell) => {
   const [, union = ''] = type.exec(read(source)) ?? [];
   const known = [...union.matchAll(/'([^']+)'/g)].map(([, word]) => word);

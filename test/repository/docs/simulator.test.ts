@@ -14,7 +14,7 @@ it('keeps the web page small', () => {
 });
 
 it('the browser shims behave like the Node.js functions that they replace', async () => {
-  const own = await import('../../../src/simulator/web/node-modules.js');
+  const own = await import('../../../simulator/web/node-modules.js');
   const { basename, extname } = await import('node:path');
   const { isIP } = await import('node:net');
   for (const path of ['topology.yaml', 'charts/a.b.yaml', '.yaml', 'plain']) {

@@ -1,3 +1,4 @@
+import { Random } from '../../../simulator/model/random.js';
 import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { RetentionPolicy } from '../../../src/contract/backups/retention-policy.js';
 import { findBackup, readCatalog } from '../../../src/programs/backup/find.js';
@@ -6,7 +7,6 @@ import { testLatest } from '../../../src/programs/backup/restore-test.js';
 import { folderOf, nameAt, type Store } from '../../../src/programs/backup/store.js';
 import { type Dump, runBackup } from '../../../src/programs/backup/take.js';
 import { textOf } from '../../../src/programs/runtime/http.js';
-import { Random } from '../../../src/simulator/model/random.js';
 import { MemoryStore } from './bucket.js';
 import { type Data, Ledger } from './ledger.js';
 

@@ -35,7 +35,7 @@ byte established = 1; /* The latest election whose master a majority has reporte
 #define isElecting ((view[0] >= lastElection) + (view[1] >= lastElection) + (view[2] >= lastElection) < 2)
 #define hasEpochs (lastEpoch < EPOCHS)
 
-/* checkSentinels and mayBeReplaced in src/programs/agent/decide/detection.ts. */
+/* checkSentinels and mayBeReplaced in src/programs/agent/election/decide/detection.ts. */
 #define namesOther(sentinel, server) (view[sentinel] > electedIn[server] && hello[view[sentinel]] != (server))
 #define isOwnReplica(other, server) (follows[other] == (server) || WITHOUT_FRESH_ACK && listedBy[other] == (server))
 #define mayNameSuccessor(sentinel, server) (namesOther(sentinel, server) && hello[view[sentinel]] != STRANGER && \

@@ -1,17 +1,17 @@
+import type { SimulatedQuery } from '../../../simulator/model/agent-process.js';
+import type { SettingOptions } from '../../../simulator/model/setting.js';
+import { runSeed } from '../../../simulator/random/run.js';
 import { Clock } from '../../../src/programs/agent/common/clock.js';
-import { type Decision, decide } from '../../../src/programs/agent/decide/agent.js';
-import type { ObservedState, Vote } from '../../../src/programs/agent/decide/observed-state.js';
-import { Driver, type DriverHost, type DriverProps } from '../../../src/programs/agent/drive/driver.js';
+import { type Decision, decide } from '../../../src/programs/agent/loop/decide/agent.js';
+import { Driver, type DriverHost, type DriverProps } from '../../../src/programs/agent/loop/drive/driver.js';
 import type {
   ConfirmationResult,
   PeerConnection,
   PeerConnectionEvents,
   RequestEnd,
   Transport,
-} from '../../../src/programs/agent/drive/transport.js';
-import type { SimulatedQuery } from '../../../src/simulator/model/agent-process.js';
-import type { SettingOptions } from '../../../src/simulator/model/setting.js';
-import { runSeed } from '../../../src/simulator/random/run.js';
+} from '../../../src/programs/agent/loop/drive/transport.js';
+import type { ObservedState, Vote } from '../../../src/programs/agent/state/observed-state.js';
 import type { RecordedReply } from './replies.js';
 import { type Entry, Recorder } from './tape.js';
 

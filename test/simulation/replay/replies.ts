@@ -1,4 +1,4 @@
-import type { MasterView, ObservedSentinel, ServerInfo } from '../../../src/programs/agent/decide/observed-state.js';
+import type { MasterView, ObservedSentinel, ServerInfo } from '../../../src/programs/agent/state/observed-state.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 
 /** The content of a simulated server's or Sentinel's reply. */

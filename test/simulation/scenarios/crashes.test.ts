@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { SimulatedServer } from '../../../src/simulator/model/server.js';
-import type { ProfileName } from '../../../src/simulator/model/setting.js';
+import type { SimulatedServer } from '../../../simulator/model/server.js';
+import type { ProfileName } from '../../../simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { whyNoFailover } from '../../../src/programs/agent/decide/failover-readiness.js';
-import { whyNotReady } from '../../../src/programs/agent/report/readiness.js';
-import type { SettingOptions } from '../../../src/simulator/model/setting.js';
+import type { SettingOptions } from '../../../simulator/model/setting.js';
+import { whyNoFailover } from '../../../src/programs/agent/election/decide/failover-readiness.js';
+import { whyNotReady } from '../../../src/programs/agent/health/readiness.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { decide } from '../../../src/programs/agent/decide/agent.js';
-import { LEASE_MS } from '../../../src/programs/agent/decide/lease.js';
-import type { Decide } from '../../../src/programs/agent/drive/driver.js';
-import type { Differences } from '../../../src/simulator/model/agent.js';
-import type { Fault } from '../../../src/simulator/random/faults.js';
-import { runSeed, type SeedOptions } from '../../../src/simulator/random/run.js';
+import type { Differences } from '../../../simulator/model/agent.js';
+import type { Fault } from '../../../simulator/random/faults.js';
+import { runSeed, type SeedOptions } from '../../../simulator/random/run.js';
+import { LEASE_MS } from '../../../src/programs/agent/fencing/decide/lease.js';
+import { decide } from '../../../src/programs/agent/loop/decide/agent.js';
+import type { Decide } from '../../../src/programs/agent/loop/drive/driver.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = [1, 2, 3, 4, 5];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { COMMANDS, REPLICATION, REPORTS } from '../../../src/simulator/model/network.js';
-import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
-import { drawSetting, type ProfileName } from '../../../src/simulator/model/setting.js';
+import { COMMANDS, REPLICATION, REPORTS } from '../../../simulator/model/network.js';
+import type { Sentinel } from '../../../simulator/model/sentinel.js';
+import { drawSetting, type ProfileName } from '../../../simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
-import { drawSetting } from '../../../src/simulator/model/setting.js';
-import type { Fault } from '../../../src/simulator/random/faults.js';
-import { runSeed } from '../../../src/simulator/random/run.js';
+import type { Sentinel } from '../../../simulator/model/sentinel.js';
+import { drawSetting } from '../../../simulator/model/setting.js';
+import type { Fault } from '../../../simulator/random/faults.js';
+import { runSeed } from '../../../simulator/random/run.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

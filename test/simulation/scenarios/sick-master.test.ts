@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import type { Differences } from '../../../src/simulator/model/agent.js';
-import type { Setting } from '../../../src/simulator/model/setting.js';
+import type { Differences } from '../../../simulator/model/agent.js';
+import type { Setting } from '../../../simulator/model/setting.js';
 import { isLong } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

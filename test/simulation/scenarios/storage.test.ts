@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { REPLICATION } from '../../../src/simulator/model/network.js';
+import { REPLICATION } from '../../../simulator/model/network.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const QUICK_SYNCS = { copyMs: 200, loadMs: 100, rewriteMs: 100, writeEveryMs: 60, waitShare: 1 };

@@ -1,13 +1,16 @@
 import type { IncarnationRecord } from '../../../src/contract/receiving.js';
-import { decideIncarnationId, type IncarnationIdMemory } from '../../../src/programs/agent/decide/incarnation-id.js';
-import { newMemory } from '../../../src/programs/agent/decide/memory.js';
-import type { ObservedState, OrderResult, PeerReport } from '../../../src/programs/agent/decide/observed-state.js';
-import type { Order } from '../../../src/programs/agent/decide/orders.js';
-import { decideReceiving, isPhaseUndecided } from '../../../src/programs/agent/decide/receiving/receiving.js';
-import { holdStart } from '../../../src/programs/agent/decide/receiving/writer.js';
-import { Round } from '../../../src/programs/agent/decide/round.js';
-import { IncarnationDriver } from '../../../src/programs/agent/drive/incarnation.js';
 import type { EpochRecord } from '../../../src/programs/agent/protocol/state.js';
+import {
+  decideIncarnationId,
+  type IncarnationIdMemory,
+} from '../../../src/programs/agent/receiving/decide/incarnation-id.js';
+import { decideReceiving, isPhaseUndecided } from '../../../src/programs/agent/receiving/decide/receiving.js';
+import { holdStart } from '../../../src/programs/agent/receiving/decide/writer.js';
+import { IncarnationDriver } from '../../../src/programs/agent/receiving/drive/incarnation.js';
+import { newMemory } from '../../../src/programs/agent/state/memory.js';
+import type { ObservedState, OrderResult, PeerReport } from '../../../src/programs/agent/state/observed-state.js';
+import type { Order } from '../../../src/programs/agent/state/orders.js';
+import { Round } from '../../../src/programs/agent/state/round.js';
 import { observedState } from '../../support/agent/observed-state.js';
 import type { Topology } from './topology.js';
 

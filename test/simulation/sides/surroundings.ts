@@ -1,4 +1,4 @@
-import { Random } from '../../../src/simulator/model/random.js';
+import { Random } from '../../../simulator/model/random.js';
 import type { Data } from './data.js';
 
 /** A topology or an external Redis. */

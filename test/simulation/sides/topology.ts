@@ -1,13 +1,13 @@
 import { headAmong, type IncarnationStatus, type OrderReply } from '../../../src/contract/receiving.js';
 import { newestWriter, type WriterRecord } from '../../../src/contract/writer.js';
+import type { EpochRecord } from '../../../src/programs/agent/protocol/state.js';
 import type {
   AgentReport,
   ObservedAgent,
   ObservedServer,
   PeerReport,
   ServerInfo,
-} from '../../../src/programs/agent/decide/observed-state.js';
-import type { EpochRecord } from '../../../src/programs/agent/protocol/state.js';
+} from '../../../src/programs/agent/state/observed-state.js';
 import type { UnsignedOrder } from '../../../src/programs/replication/receiving-topology.js';
 import { ballotOf, recordOf, reportOf, termOf } from '../../support/agent/protocol.js';
 import { asMaster, type Data, EMPTY, keysOf } from './data.js';

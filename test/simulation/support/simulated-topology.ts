@@ -1,12 +1,12 @@
-import type { Differences } from '../../../src/simulator/model/agent.js';
-import type { Invariant } from '../../../src/simulator/model/environment.js';
-import { FaultInjector } from '../../../src/simulator/model/fault-injector.js';
-import type { PortName } from '../../../src/simulator/model/packet-filter.js';
-import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
-import type { SimulatedServer } from '../../../src/simulator/model/server.js';
-import { drawSetting, type Setting, type SettingOptions } from '../../../src/simulator/model/setting.js';
-import { World } from '../../../src/simulator/model/world.js';
-import { line } from '../../../src/simulator/random/run.js';
+import type { Differences } from '../../../simulator/model/agent.js';
+import type { Invariant } from '../../../simulator/model/environment.js';
+import { FaultInjector } from '../../../simulator/model/fault-injector.js';
+import type { PortName } from '../../../simulator/model/packet-filter.js';
+import type { Sentinel } from '../../../simulator/model/sentinel.js';
+import type { SimulatedServer } from '../../../simulator/model/server.js';
+import { drawSetting, type Setting, type SettingOptions } from '../../../simulator/model/setting.js';
+import { World } from '../../../simulator/model/world.js';
+import { line } from '../../../simulator/random/run.js';
 
 const STEP_MS = 50;
 const HEALTHY_MS = 60_000;

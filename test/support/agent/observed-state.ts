@@ -1,9 +1,9 @@
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
-import { measureLag, NO_LAG } from '../../../src/programs/agent/decide/lag.js';
-import { type Memory, newMemory } from '../../../src/programs/agent/decide/memory.js';
-import type { MasterView, ObservedState, ServerInfo } from '../../../src/programs/agent/decide/observed-state.js';
-import { NO_DATA } from '../../../src/programs/agent/decide/position.js';
-import { podConfigOf } from '../../../src/programs/agent/observe/pod-config.js';
+import { podConfigOf } from '../../../src/programs/agent/config/pod-config.js';
+import { measureLag, NO_LAG } from '../../../src/programs/agent/replication/decide/lag.js';
+import { type Memory, newMemory } from '../../../src/programs/agent/state/memory.js';
+import type { MasterView, ObservedState, ServerInfo } from '../../../src/programs/agent/state/observed-state.js';
+import { NO_DATA } from '../../../src/programs/agent/state/position.js';
 import { environment } from './environment.js';
 import { RUN, recordOf } from './protocol.js';
 

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
-import type { MemberAddress } from '../../../src/programs/agent/decide/observed-state.js';
-import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
-import { OrderResults } from '../../../src/programs/agent/drive/driver.js';
-import { PeerPollers } from '../../../src/programs/agent/drive/peers.js';
-import { SocketTransport } from '../../../src/programs/agent/observe/transport.js';
+import { SocketTransport } from '../../../src/programs/agent/engine/transport.js';
+import { OrderResults } from '../../../src/programs/agent/loop/drive/driver.js';
+import { PeerPollers } from '../../../src/programs/agent/peers/drive/peers.js';
+import type { MemberAddress } from '../../../src/programs/agent/state/observed-state.js';
+import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';
 import type { TestContext } from './test-context.js';
 
 /** Polls real servers and Sentinels for `needs`, as the agent does, until the test finishes. */

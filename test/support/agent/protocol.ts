@@ -1,6 +1,6 @@
-import type { AgentReport } from '../../../src/programs/agent/decide/observed-state.js';
 import type { Position } from '../../../src/programs/agent/protocol/position.js';
 import type { Ballot, EpochRecord, Term } from '../../../src/programs/agent/protocol/state.js';
+import type { AgentReport } from '../../../src/programs/agent/state/observed-state.js';
 
 /** The ID of the server process that has joined the term of `recordOf()`. */
 export const RUN = 'run-1';

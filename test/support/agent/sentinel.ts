@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentinelTemplate } from '../../../src/constructs/agent/config-templates.js';
-import { defaultUserAuth, identity, sentinelConf } from '../../../src/programs/agent/render/config-files.js';
+import { defaultUserAuth, identity, sentinelConf } from '../../../src/programs/agent/config/config-files.js';
 import { freshAddress } from './addresses.js';
 import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
 import { TEMPLATE_FACTS } from './template-facts.js';

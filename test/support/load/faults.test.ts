@@ -154,7 +154,7 @@ describe('a sabotage', () => {
   });
 
   it("fails if the agent's source lacks the text to replace", async () => {
-    const changed = { ...NO_POSITIONS, to: { source: 'decide/start.ts', from: 'no such line', to: '' } };
+    const changed = { ...NO_POSITIONS, to: { source: 'engine/decide/start.ts', from: 'no such line', to: '' } };
     const refusal = /the comparison of positions cannot be switched off/;
     await expect(sabotaged(topologyOf('default', 'redis'), changed)).rejects.toThrow(refusal);
   });

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import type { CliLogin } from '../../../contract/cli-login.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
-import { listedUsers } from '../auth/accounts.js';
-import { Passwords, readSecret } from '../auth/passwords.js';
 import { remove, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
+import { listedUsers } from '../credentials/accounts.js';
+import { Passwords, readSecret } from '../credentials/passwords.js';
 import { internalEndpointOf } from '../tls/tls-store.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';

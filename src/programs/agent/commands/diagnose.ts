@@ -13,10 +13,10 @@ import { Connection } from '../../../redis/connection.js';
 import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
-import { listedUsers, loginOf } from '../auth/accounts.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { AGENT_LIMITS } from '../observe/link.js';
-import { tlsOptions } from '../report/connections.js';
+import { listedUsers, loginOf } from '../credentials/accounts.js';
+import { AGENT_LIMITS } from '../engine/link.js';
+import { tlsOptions } from '../health/connections.js';
 import { topologyPassword } from './cli-login.js';
 
 /** The timeout of each command. A server that is blocked by slow commands replies only between them. */

@@ -13,7 +13,7 @@ import {
 } from '../../../contract/switchover.js';
 import { readText, remove } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { REQUEST_FILE, storeSwitchoverRequest } from '../observe/switchover-request.js';
+import { REQUEST_FILE, storeSwitchoverRequest } from '../election/switchover-request.js';
 import { status } from '../report/status.js';
 
 /**

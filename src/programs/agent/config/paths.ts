@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { VolumeFact } from '../decide/orders.js';
+import type { VolumeFact } from '../state/orders.js';
 
 const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   incomplete: 'redis.incomplete',

@@ -16,13 +16,13 @@ import {
 } from '../../runtime/http.js';
 import { deferred } from '../../runtime/task.js';
 import type { AgentContext } from '../agent-context.js';
-import { hashOf } from '../auth/passwords.js';
 import { listenHostOf } from '../config/agent-settings.js';
-import { type IncarnationEndpoint, parseOrder, readJson } from '../observe/incarnation.js';
-import { parseSwitchoverRequest, storeSwitchoverRequest } from '../observe/switchover-request.js';
-import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
-import type { ActivePasswords } from '../render/config-files.js';
-import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
+import type { ActivePasswords } from '../config/config-files.js';
+import { hashOf } from '../credentials/passwords.js';
+import { parseSwitchoverRequest, storeSwitchoverRequest } from '../election/switchover-request.js';
+import { type NotReady, READINESS, type ReadinessKind } from '../health/readiness.js';
+import { TEST_WRITE_TIMEOUT_MS } from '../health/workload.js';
+import { type IncarnationEndpoint, parseOrder, readJson } from '../receiving/incarnation.js';
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to

@@ -1,5 +1,5 @@
 import type { EventName } from '../../../contract/agent-events.js';
-import type { AgentEvent } from '../common/events.js';
+import type { AgentEvent } from '../state/events.js';
 
 /**
  * A server that has not replied for this long is counted as unresponsive. Shorter delays are normal on a busy node or a

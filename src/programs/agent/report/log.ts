@@ -1,6 +1,6 @@
 import type { AgentLogEvent } from '../../../contract/agent-events.js';
 import { createLogger } from '../../runtime/log.js';
-import { type AgentEvent, event, formatEvent } from '../common/events.js';
+import { type AgentEvent, event, formatEvent } from '../state/events.js';
 
 /** The minimum interval between two log lines with the same reason for waiting. */
 const LOG_REPEAT_INTERVAL_MS = 30_000;

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MIN_FREE_VOLUME_BYTES } from '../../../contract/conditions.js';
-import type { OrderResult } from '../decide/observed-state.js';
+import type { OrderResult } from '../state/observed-state.js';
 import { disk } from './file-system.js';
 
 const SECTOR = Buffer.alloc(512);

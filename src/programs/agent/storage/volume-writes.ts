@@ -1,5 +1,5 @@
 import { factPath, repairPath } from '../config/paths.js';
-import type { VolumeFact } from '../decide/orders.js';
+import type { VolumeFact } from '../state/orders.js';
 import { baseOf } from './append-only.js';
 import { replaceFileOnDisk, setFlagFile } from './durable-files.js';
 import { disk } from './file-system.js';

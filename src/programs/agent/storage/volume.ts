@@ -1,10 +1,10 @@
 import { basename, join } from 'node:path';
-import { type AgentEvent, event } from '../common/events.js';
 import { factPath, repairPath, snapshotFlagPath } from '../config/paths.js';
-import type { VolumeData } from '../decide/observed-state.js';
-import type { Substitute } from '../decide/orders.js';
-import { NO_DATA } from '../decide/position.js';
 import type { Repair } from '../protocol/position.js';
+import { type AgentEvent, event } from '../state/events.js';
+import type { VolumeData } from '../state/observed-state.js';
+import type { Substitute } from '../state/orders.js';
+import { NO_DATA } from '../state/position.js';
 import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
 import {
   type CheckedData,

@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { type AgentEvent, errorEvent } from '../common/events.js';
 import { listenHostOf } from '../config/agent-settings.js';
+import { type AgentEvent, errorEvent } from '../state/events.js';
 
 /** The address and ports on which the server or Sentinel listens inside the pod, behind `DualModeListener`. */
 export interface InternalEndpoint {

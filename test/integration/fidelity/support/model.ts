@@ -1,8 +1,8 @@
-import { Random } from '../../../../src/simulator/model/random.js';
-import { isMasterDown } from '../../../../src/simulator/model/sentinel-failover.js';
-import { handleWrite } from '../../../../src/simulator/model/server-commands.js';
-import { drawSetting, type Setting } from '../../../../src/simulator/model/setting.js';
-import { World } from '../../../../src/simulator/model/world.js';
+import { Random } from '../../../../simulator/model/random.js';
+import { isMasterDown } from '../../../../simulator/model/sentinel-failover.js';
+import { handleWrite } from '../../../../simulator/model/server-commands.js';
+import { drawSetting, type Setting } from '../../../../simulator/model/setting.js';
+import { World } from '../../../../simulator/model/world.js';
 import { EVENTS, type Scenario, type Seen, type Stage, TIMES } from './stage.js';
 
 /**

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
-import type { RoutingRole } from '../../../../src/programs/agent/report/role-feed.js';
+import type { RoutingRole } from '../../../../src/programs/agent/clients/role-feed.js';
 
 /** A fake server and agent whose role changes and failures the test controls. */
 export class FakePod {

@@ -1,10 +1,10 @@
 import { patchedAgent } from '../../../support/patched-agent.js';
 
-const source = 'decide/renewal.ts';
+const source = 'tls/decide/renewal.ts';
 
 /**
  * Builds an agent that renews certificates ten times faster: it polls more often, and waits less between Sentinel
- * restarts. test/unit/programs/agent/decide/renewal.test.ts tests these intervals, and
+ * restarts. test/unit/programs/agent/tls/decide/renewal.test.ts tests these intervals, and
  * test/e2e/cluster/encrypted.test.ts uses the real ones.
  */
 export function fastRenewalAgent(): Promise<string> {

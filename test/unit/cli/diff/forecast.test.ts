@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { recorded } from '../../../../simulator/scenarios/measured.js';
 import { compare } from '../../../../src/cli/diff/compare.js';
 import { comparisonText } from '../../../../src/cli/diff/run.js';
-import { recorded } from '../../../../src/simulator/scenarios/measured.js';
 import { TopologyFileError } from '../../../../src/topology-file/problem.js';
 import { isLong } from '../../../support/long.js';
 import { objectsOf } from './topologies.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { CATALOGUE, findFault } from '../../../../src/simulator/scenarios/catalogue.js';
-import { explainRun } from '../../../../src/simulator/scenarios/explain.js';
-import { rerun } from '../../../../src/simulator/scenarios/job.js';
-import { type FaultResult, measure } from '../../../../src/simulator/scenarios/scenario-run.js';
+import { CATALOGUE, findFault } from '../../../../simulator/scenarios/catalogue.js';
+import { explainRun } from '../../../../simulator/scenarios/explain.js';
+import { rerun } from '../../../../simulator/scenarios/job.js';
+import { type FaultResult, measure } from '../../../../simulator/scenarios/scenario-run.js';
 import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 

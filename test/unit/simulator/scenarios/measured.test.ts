@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { agrees, measuredOf } from '../../../../src/simulator/scenarios/measured.js';
-import committed from '../../../../src/simulator/scenarios/measured.json' with { type: 'json' };
+import { agrees, measuredOf } from '../../../../simulator/scenarios/measured.js';
+import committed from '../../../../simulator/scenarios/measured.json' with { type: 'json' };
 import { extract } from '../../../../tools/docs/medians.js';
 import { shape } from './support.js';
 

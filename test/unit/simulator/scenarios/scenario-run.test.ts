@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Note } from '../../../../src/simulator/model/environment.js';
-import { line } from '../../../../src/simulator/random/run.js';
-import { parseAction } from '../../../../src/simulator/scenarios/actions.js';
-import { ScenarioRun } from '../../../../src/simulator/scenarios/scenario-run.js';
+import type { Note } from '../../../../simulator/model/environment.js';
+import { line } from '../../../../simulator/random/run.js';
+import { parseAction } from '../../../../simulator/scenarios/actions.js';
+import { ScenarioRun } from '../../../../simulator/scenarios/scenario-run.js';
 import { shape, UNCONFIRMED } from './support.js';
 
 const strict = shape('profile: strict');

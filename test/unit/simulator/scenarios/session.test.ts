@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { line, runSeed } from '../../../../src/simulator/random/run.js';
-import { rerun } from '../../../../src/simulator/scenarios/job.js';
-import { urlStateOfRun } from '../../../../src/simulator/scenarios/report.js';
-import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';
-import { narrationAt, STORIES } from '../../../../src/simulator/scenarios/stories.js';
-import { DEFAULT_URL_STATE, parseUrlState } from '../../../../src/simulator/scenarios/url-state.js';
-import { ledgerOf, viewOf } from '../../../../src/simulator/scenarios/view.js';
+import { line, runSeed } from '../../../../simulator/random/run.js';
+import { rerun } from '../../../../simulator/scenarios/job.js';
+import { urlStateOfRun } from '../../../../simulator/scenarios/report.js';
+import { InteractiveSession } from '../../../../simulator/scenarios/session.js';
+import { narrationAt, STORIES } from '../../../../simulator/scenarios/stories.js';
+import { DEFAULT_URL_STATE, parseUrlState } from '../../../../simulator/scenarios/url-state.js';
+import { ledgerOf, viewOf } from '../../../../simulator/scenarios/view.js';
 import { shape, UNCONFIRMED } from './support.js';
 
 const KILLED = { ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MEASURED_TOPOLOGIES } from '../../../../src/simulator/scenarios/measured.js';
-import { podsInZone, podsOnNode } from '../../../../src/simulator/scenarios/placement.js';
-import { describeShape } from '../../../../src/simulator/scenarios/shape.js';
+import { MEASURED_TOPOLOGIES } from '../../../../simulator/scenarios/measured.js';
+import { podsInZone, podsOnNode } from '../../../../simulator/scenarios/placement.js';
+import { describeShape } from '../../../../simulator/scenarios/shape.js';
 import { shape } from './support.js';
 
 describe('the simulated settings of a topology', () => {

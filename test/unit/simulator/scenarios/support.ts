@@ -1,6 +1,6 @@
+import type { ClusterSize } from '../../../../simulator/scenarios/placement.js';
+import { type Shape, shapeOf } from '../../../../simulator/scenarios/shape.js';
 import { Topology } from '../../../../src/constructs/topology/settings.js';
-import type { ClusterSize } from '../../../../src/simulator/scenarios/placement.js';
-import { type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
 /** Returns the simulated settings for the YAML of a topology file. */

@@ -4,7 +4,7 @@ import {
   formatUrlState,
   parseUrlState,
   type UrlState,
-} from '../../../../src/simulator/scenarios/url-state.js';
+} from '../../../../simulator/scenarios/url-state.js';
 
 const FULL: Required<UrlState> = {
   profile: 'cache',

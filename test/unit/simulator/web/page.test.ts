@@ -2,9 +2,9 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';
-import { STORIES } from '../../../../src/simulator/scenarios/stories.js';
-import { DEFAULT_URL_STATE, formatUrlState, parseUrlState } from '../../../../src/simulator/scenarios/url-state.js';
+import { InteractiveSession } from '../../../../simulator/scenarios/session.js';
+import { STORIES } from '../../../../simulator/scenarios/stories.js';
+import { DEFAULT_URL_STATE, formatUrlState, parseUrlState } from '../../../../simulator/scenarios/url-state.js';
 import { browserOfFile, hasChromium } from './support.js';
 
 const KILLED = formatUrlState({ ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'master-killed' }], time: 12_000 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { newMemory } from '../../../../../src/programs/agent/decide/agent.js';
-import { type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/report/readiness.js';
+import { type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/health/readiness.js';
+import { newMemory } from '../../../../../src/programs/agent/loop/decide/agent.js';
 import {
   ME,
   NOW,

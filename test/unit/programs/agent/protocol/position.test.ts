@@ -13,7 +13,7 @@ import {
 } from '../../../../../src/programs/agent/protocol/position.js';
 import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
 import { fileAt, RUN, recordOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
-import { replica } from '../decide/world.js';
+import { replica } from '../support/world.js';
 
 const MASTER = { wasMaster: true };
 const LOSSY = { mayHaveLostWrites: true };

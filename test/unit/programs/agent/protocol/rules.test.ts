@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { AgentReport, ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { memoryPosition } from '../../../../../src/programs/agent/protocol/local-position.js';
 import { NO_MEMBERSHIP } from '../../../../../src/programs/agent/protocol/membership.js';
 import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
@@ -29,8 +28,9 @@ import {
   type Role,
   type Term,
 } from '../../../../../src/programs/agent/protocol/state.js';
+import type { AgentReport, ServerInfo } from '../../../../../src/programs/agent/state/observed-state.js';
 import { ballotOf, fileAt, RUN, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
-import { replica } from '../decide/world.js';
+import { replica } from '../support/world.js';
 
 const OLD = recordOf(5, 0);
 const BALLOT = ballotOf(6);

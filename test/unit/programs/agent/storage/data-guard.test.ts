@@ -1,15 +1,15 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { DataGuard } from '../../../../../src/programs/agent/act/data-guard.js';
-import type { ObservedAgent } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { ancestryOf, isInherited } from '../../../../../src/programs/agent/protocol/ancestry.js';
 import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
 import type { Term } from '../../../../../src/programs/agent/protocol/state.js';
+import type { ObservedAgent } from '../../../../../src/programs/agent/state/observed-state.js';
+import { DataGuard } from '../../../../../src/programs/agent/storage/data-guard.js';
 import { FIRST_INCREMENT } from '../../../../../src/programs/agent/storage/volume.js';
 import { checkEveryFault, volumeWith } from '../../../../support/agent/faulty-disk.js';
 import { fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
-import { Scene } from '../decide/scene.js';
+import { Scene } from '../support/scene.js';
 import { aofWith, markAt } from './files.js';
 
 const OLD = termOf(3, 0);

@@ -1,0 +1,74 @@
+import { join } from 'node:path';
+import { RELAY_ACCESS_FILE, type RelayAccess } from '../../../contract/relay.js';
+import type { AgentContext } from '../agent-context.js';
+import { replaceFile } from '../common/files.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { loginOf } from '../credentials/accounts.js';
+import { errorEvent } from '../state/events.js';
+import { bindOf } from '../tls/tls-store.js';
+
+const WRITE_RETRY_MS = 1000;
+
+/**
+ * Writes the file from which the gateway sidecar reads how to connect to the server (`RelayAccess`). This class keeps
+ * the file up to date with the current password and certificate.
+ */
+export class RelayAccessWriter {
+  private written?: string;
+  private retryAt = -Infinity;
+
+  constructor(private readonly context: AgentContext) {}
+
+  /** Writes the file if its content has changed. Returns when to call this method again. */
+  tick(now: number): number {
+    const text = JSON.stringify(this.access);
+    if (text === this.written) return Infinity;
+    if (now < this.retryAt) return this.retryAt;
+    const path = join(this.context.settings.runDir, RELAY_ACCESS_FILE);
+    try {
+      replaceFile(path, text);
+      this.written = text;
+      return Infinity;
+    } catch (error) {
+      this.context.log(errorEvent(`volume: cannot write ${path}: ${(error as Error).message}`));
+      this.retryAt = now + WRITE_RETRY_MS;
+      return this.retryAt;
+    }
+  }
+
+  private get access(): RelayAccess {
+    const { settings, plan, passwords, tlsStore } = this.context;
+    return {
+      ...loginOf(settings, 'gateway', passwords.used),
+      tlsDir: tlsStore?.config.dir,
+      peers: plan.servers.filter((server) => server !== plan.me),
+      required: plan.minReplicas,
+      timeoutMs: plan.downAfter,
+    };
+  }
+}
+
+/**
+ * Returns the server's `bind` directive. In the durable profile, it lists each address, because a wildcard would
+ * include the gateway's loopback source addresses. The server must not listen on those (see `RELAY_SOURCE_PREFIX`).
+ */
+export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
+  return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
+}
+
+/**
+ * Returns the ACL rules that apply to every user except the pod's own agent:
+ * - In `strict` and `durable`, they forbid role changes (rule 1 in docs/protocol.md).
+ * - In `durable` on Valkey, they forbid `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would send a client straight
+ *   to the master, bypassing the gateway.
+ */
+export function commonAclRules({
+  engine,
+  gatewayPort,
+  strict,
+}: Pick<AgentSettings, 'engine' | 'gatewayPort' | 'strict'>): string[] {
+  return [
+    ...(strict ? ['-replicaof', '-slaveof', '-failover'] : []),
+    ...(engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : []),
+  ];
+}

@@ -1,0 +1,287 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
+import { ask } from '../../../redis/connection.js';
+import type { OutcomeKind } from '../../../redis/outcome.js';
+import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
+import type { AgentContext } from '../agent-context.js';
+import { AGENT_LIMITS, type Link } from '../engine/link.js';
+import type { SocketTransport } from '../engine/transport.js';
+import { Periodic } from '../loop/drive/periodic.js';
+import type { MutableSentinelState } from '../loop/drive/transport.js';
+import type { SentinelOrders } from '../loop/executor.js';
+import { type AgentEvent, errorEvent, event } from '../state/events.js';
+import type { MemberAddress, PodConfig } from '../state/observed-state.js';
+import { type Accounts, loginOf } from './accounts.js';
+import type { PasswordProcess, PasswordStepName } from './decide/password.js';
+import { PasswordDriver, type PasswordHost, type PasswordReply } from './drive/password.js';
+import { type MountedPassword, type Passwords, readSecret, type UserPasswords } from './passwords.js';
+
+const REQUEST_TIMEOUT_MS = 1000;
+
+type Command = readonly string[];
+
+/** A password that can be rotated, and the processes that it protects. */
+export interface RotatablePassword {
+  readonly of: 'all' | 'servers' | 'sentinels';
+  /** The path of the mounted Secret key. */
+  readonly file: string;
+  readonly active: Passwords;
+}
+
+/** Lists the topology's distinct passwords: none, one or two. */
+export function rotatablePasswords({ settings, passwords, sentinelPasswords }: AgentContext): RotatablePassword[] {
+  const { passwordFile, sentinelPassword } = settings;
+  const isShared = sentinelPassword === 'same';
+  const rotatable: RotatablePassword[] = [];
+  if (passwordFile !== undefined) {
+    rotatable.push({ of: isShared ? 'all' : 'servers', file: passwordFile, active: passwords });
+  }
+  if (typeof sentinelPassword === 'object') {
+    rotatable.push({ of: 'sentinels', file: sentinelPassword.file, active: sentinelPasswords });
+  }
+  return rotatable;
+}
+
+/**
+ * Rotates one password. `PasswordDriver` decides the steps, and this class runs those steps against the real servers
+ * and Sentinels.
+ */
+export class PasswordRotation implements PasswordHost {
+  private readonly driver = new PasswordDriver(this);
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly rotated: RotatablePassword,
+    private readonly transport: SocketTransport,
+    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
+    private readonly sentinelOrders: SentinelOrders,
+  ) {}
+
+  /** The name of this password in the status report. */
+  get of(): string {
+    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.rotated.of];
+  }
+
+  get status(): PasswordStatus {
+    return this.driver.status;
+  }
+
+  /** Advances the rotation if a check is due, and returns the time of the next check. */
+  tick(now: number): number {
+    return this.driver.tick(now);
+  }
+
+  // The following members implement `PasswordHost` for the driver.
+
+  get plan(): PodConfig {
+    return this.context.plan;
+  }
+
+  get secret(): MountedPassword {
+    return readSecret(this.rotated.file);
+  }
+
+  get active(): { readonly used: string; readonly accepted?: string } {
+    const { used = '', accepted } = this.rotated.active;
+    return { used, accepted };
+  }
+
+  get parts(): PasswordProcess[] {
+    return processesOf(this.plan).filter((part) => part === 'sentinel' || this.rotated.of !== 'sentinels');
+  }
+
+  now(): number {
+    return this.context.clock.now();
+  }
+
+  log(event: AgentEvent): void {
+    this.context.log(event);
+  }
+
+  activate(used: string, accepted: string): boolean {
+    try {
+      this.rotated.active.activate(used, accepted);
+      return true;
+    } catch {
+      const { passwordsDir } = this.context.settings;
+      const text = `volume: the passwords in ${passwordsDir} cannot be written, so the previous password stays in use`;
+      this.log(errorEvent(text));
+      return false;
+    }
+  }
+
+  reconnectSentinel(): void {
+    this.sentinelOrders.reconnect();
+  }
+
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void {
+    const link = linkTo(this.transport, this.plan, part);
+    const commands = this.commands(part, step);
+    if (link && commands.length > 0) void link.runAll(commands).then(done);
+    else done(link !== undefined);
+  }
+
+  /**
+   * Returns the commands for one rotation step. Never add a bare `resetpass` or `CONFIG SET requirepass` here, because
+   * both would remove the second password, which must stay valid during the rotation.
+   */
+  private commands(part: PasswordProcess, step: PasswordStepName): Command[] {
+    const { settings, accounts } = this.context;
+    const { of } = this.rotated;
+    const { used, accepted } = this.active;
+    const login = (user: 'replication' | 'sentinel') => loginOf(settings, user, used).password ?? '';
+    const both = [`>${used}`, ...(accepted === undefined ? [] : [`>${accepted}`])];
+    // A Sentinel with its own password sends the servers' password, but does not accept it from clients.
+    const acceptsPassword = part === 'server' || of !== 'servers';
+    const acceptCommands = settings.users
+      ? accounts.internalUserCommands(part)
+      : [['ACL', 'SETUSER', 'default', ...both]];
+    const commands: Command[] = acceptsPassword ? acceptCommands : [];
+    if (step === 'use' && part === 'server') commands.push(['CONFIG', 'SET', 'masterauth', login('replication')]);
+    if (step === 'use' && part === 'sentinel') {
+      if (of !== 'servers') commands.push(['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login('sentinel')]);
+      if (of !== 'sentinels') commands.push(['SENTINEL', 'SET', settings.masterName, 'auth-pass', login('sentinel')]);
+    }
+    return commands;
+  }
+
+  askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
+    const { plan, settings } = this.context;
+    const { of } = this.rotated;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    const servers = of === 'sentinels' ? [] : plan.servers;
+    const sentinels = of === 'servers' ? [] : plan.sentinels;
+    const ask = async (host: string, port: number, isMaster: boolean): Promise<PasswordReply> => {
+      return { who: `${host}:${port}`, kind: await this.ping(host, port, password), isMaster };
+    };
+    const asked = [
+      ...servers.map((host) => ask(host, settings.redisPort, host === master)),
+      ...sentinels.map((host) => ask(host, settings.sentinelPort, false)),
+    ];
+    void Promise.all(asked).then(done);
+  }
+
+  askMaster(password: string, done: (kind: OutcomeKind) => void): void {
+    const { plan, settings } = this.context;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    if (master === undefined) done('silent');
+    else void this.ping(master, settings.redisPort, password).then(done);
+  }
+
+  private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {
+    const { settings, endpointOf } = this.context;
+    const endpoint = { ...endpointOf(host, port), ...loginOf(settings, 'agent', password) };
+    return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
+  }
+
+  askSeesPeerDown(done: (seesDown: boolean) => void): void {
+    const link = linkTo(this.transport, this.plan, 'sentinel');
+    if (!link || !this.plan.hasSentinel) {
+      done(false);
+      return;
+    }
+    const { masterName } = this.context.settings;
+    const flags = async (what: string, read: typeof sentinelPeers) => {
+      const reply = await link.replyTo(['SENTINEL', what, masterName]);
+      return read(reply ?? null).flatMap((peer) => peer.flags);
+    };
+    const all = [
+      flags('MASTER', (reply) => [viewOf(reply).master]),
+      flags('REPLICAS', replicaPeers),
+      flags('SENTINELS', sentinelPeers),
+    ];
+    void Promise.all(all).then((flagLists) => done(flagLists.flat().includes('s_down')));
+  }
+}
+
+/** The interval at which the users' mounted Secrets are read. */
+const SECRET_POLL_MS = 1000;
+/**
+ * Updates this pod's server and Sentinel when the password in a user's own Secret changes. Both then accept the new and
+ * the previous password. The pod never logs in as such a user, so it has no login of its own to switch.
+ */
+export class UserPasswordRotation {
+  private readonly schedule = new Periodic(SECRET_POLL_MS);
+  /** The users whose current passwords the server or the Sentinel has not yet acknowledged. */
+  private readonly pending: Readonly<Record<PasswordProcess, Set<string>>> = { server: new Set(), sentinel: new Set() };
+  private readonly faults = new Map<string, string | undefined>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly userPasswords: UserPasswords,
+    private readonly accounts: Accounts,
+    private readonly transport: SocketTransport,
+  ) {
+    this.poll();
+  }
+
+  /** The rotation state, by user. */
+  get states(): Readonly<Record<string, PasswordStatus>> {
+    return Object.fromEntries(this.userPasswords.users.map((user) => [user, this.stateOf(user)]));
+  }
+
+  /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
+  tick(now: number): number {
+    if (this.schedule.startIfDue(now)) {
+      this.poll();
+      for (const part of processesOf(this.context.plan)) this.apply(part);
+    }
+    return this.schedule.due;
+  }
+
+  private stateOf(user: string): PasswordStatus {
+    const count = this.userPasswords.hashesOf(user).length;
+    if (count === 0) return { state: 'missing', text: 'no password' };
+    if (count === 1) return { state: 'stable', text: 'one password' };
+    const isPending = processesOf(this.context.plan).some((part) => this.pending[part].has(user));
+    return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
+  }
+
+  private poll(): void {
+    const { log, settings } = this.context;
+    try {
+      for (const { user, changed, fault } of this.userPasswords.refresh()) {
+        this.logProblem(user, fault);
+        if (!changed) continue;
+        for (const part of processesOf(this.context.plan)) this.pending[part].add(user);
+        if (this.userPasswords.hashesOf(user).length > 1)
+          log(event('user-password-changed', { user, accepted: 'both' }));
+      }
+    } catch {
+      log(
+        errorEvent(
+          `volume: the passwords in ${settings.passwordsDir} cannot be written, so the previous passwords stay in use`,
+        ),
+      );
+    }
+  }
+
+  /** Logs each problem once. */
+  private logProblem(user: string, fault: string | undefined): void {
+    if (this.faults.get(user) === fault) return;
+    this.faults.set(user, fault);
+    if (fault === undefined) return;
+    const rest =
+      this.userPasswords.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
+    this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
+  }
+
+  /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
+  private apply(part: PasswordProcess): void {
+    const link = linkTo(this.transport, this.context.plan, part);
+    for (const user of this.pending[part]) {
+      const command = this.accounts.userPasswordCommand(user);
+      void link?.request(command).then(({ kind }) => {
+        if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
+          this.pending[part].delete(user);
+      });
+    }
+  }
+}
+
+function processesOf({ hasServer, hasSentinel }: PodConfig): PasswordProcess[] {
+  return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+}
+
+function linkTo({ servers, sentinels }: SocketTransport, plan: PodConfig, part: PasswordProcess): Link | undefined {
+  return part === 'server' ? servers.link(plan.me) : sentinels.link(plan.nearest);
+}

@@ -1,0 +1,141 @@
+// The two ways in which an agent gets a record without an election: it replaces a lost one, or it adopts the result of a
+// failover that the Sentinels have performed.
+
+import { ancestryOf } from '../../protocol/ancestry.js';
+import { FIRST_EPOCH, memoryPosition, storedPosition, syncedId } from '../../protocol/local-position.js';
+import { type Member, missingForRecovery, recover } from '../../protocol/rules.js';
+import { type EpochRecord, NO_BALLOT, NO_COORDINATOR } from '../../protocol/state.js';
+import { MAX_EPOCH } from '../../sentinel/decide/sentinel-votes.js';
+import { event } from '../../state/events.js';
+import type { ObservedState } from '../../state/observed-state.js';
+import { idle, type Order, type Step } from '../../state/orders.js';
+import { storedData } from '../../state/position.js';
+import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, ordinalOf } from '../../state/reports.js';
+import {
+  describeSentinelShortage,
+  freshInfo,
+  freshView,
+  majority,
+  REPLY_MAX_AGE_MS,
+  reportedMaster,
+  runningInfo,
+} from '../../state/views.js';
+
+/** How long an agent without a record waits for the reports of all other agents, unless the profile requires them. */
+const REPORTS_WAIT_MS = 2000;
+
+/** Returns the epoch of the data on a volume that has no record, or 0 if the volume has never had data. */
+export function epochOnVolume({ data, server }: ObservedState): number {
+  return data.there || server.state === 'running' ? Math.max(FIRST_EPOCH, data.position.epoch) : 0;
+}
+
+/**
+ * Writes the first record of a volume that is new, or whose record is damaged or from another topology.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The server is running | Wait until it has been restarted |
+ * | The volume has the data of another topology | Record that it has no usable data |
+ * | An operator ran `promote` | Write a record from the reports that have arrived |
+ * | `strict` and `durable`: another agent has not reported | Wait |
+ * | Other profiles: no majority of the Sentinels replies | Wait |
+ * | `default`: another agent has not reported, and all reporting volumes are empty | Wait |
+ * | Other profiles: another agent has not reported, and none reports a master | Wait up to 2 s |
+ * | Otherwise | Write a record with the highest epochs that were reported |
+ */
+export function decideRecovery(observed: ObservedState, nextNumber: () => number): Step<undefined> {
+  const { plan, now, server, data, promoteOrdered } = observed;
+  const wait = (why: string): Step<undefined> => ({ ...idle(undefined, why, { sentinels: 200 }), again: 200 });
+  if (observed.isSavingRecord) return wait('writing to the volume');
+  // The position of a running server follows from its record, so that server must restart first (see hang.ts).
+  if (server.state === 'running') return wait('the server must restart, because its record is lost');
+  const isForeign = observed.epochRecord !== undefined;
+  if (isForeign && data.there && server.state === 'waiting') {
+    const orders: Order[] = [
+      { do: 'set-fact', fact: 'incomplete', holds: true },
+      { do: 'read-position', number: nextNumber() },
+    ];
+    return { ...wait('the volume is from another topology'), orders };
+  }
+  const peers = [...observed.agents.values()].map(({ report }) => report);
+  const missing = missingForRecovery(plan.ordinal, plan.servers.length, peers);
+  let epoch = isForeign ? 0 : epochOnVolume(observed);
+  const needsAll = plan.strict && plan.syncsWrites;
+  if (!needsAll && isWritable(observed)) {
+    const reported = reportedMaster(observed, now - REPLY_MAX_AGE_MS);
+    if (reported.answered < majority(plan.sentinels.length)) {
+      return wait(describeSentinelShortage(observed, reported.answered));
+    }
+    if (!peers.some(({ isLeading }) => isLeading)) epoch = Math.max(epoch, reported.epoch);
+  }
+  const isEarly = now - server.since < REPORTS_WAIT_MS && !peers.some(({ isLeading }) => isLeading);
+  // Empty volumes look like a new topology, but the missing pod may have the data.
+  const looksNew = epoch === 0 && peers.every((peer) => peer.server === 'recovering' && peer.term.epoch === 0);
+  const mayStartOver = looksNew && plan.persistent && plan.whenEmpty !== 'start';
+  if (missing.length > 0 && !promoteOrdered && (needsAll || isEarly || mayStartOver)) {
+    return wait(
+      `this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${nameServers(missing)}. ${MANUAL_PROMOTION}`,
+    );
+  }
+  const record = recover(peers, epoch);
+  const orders: Order[] = [{ do: 'save-record', record }];
+  // The operator has only agreed to stop waiting. Promoting this empty server takes a second request.
+  if (promoteOrdered) orders.push({ do: 'forget-promote' });
+  const reason = isForeign ? 'foreign-volume' : 'no-record';
+  return {
+    ...wait('writing to the volume'),
+    orders,
+    log: [event('record-created', { epoch: record.term.epoch, reason })],
+  };
+}
+
+/**
+ * Returns the record for a master that the Sentinels have promoted without the agents, as they may in `default` and
+ * `cache`. The result's `memory` is undefined if there is no such master.
+ */
+export function adoptSentinelFailover(observed: ObservedState, member: Member): Step<EpochRecord | undefined> {
+  const { plan, now, server } = observed;
+  const { record, ballot } = member;
+  const since = now - REPLY_MAX_AGE_MS;
+  const hasNoTerm = record.term.master === undefined && ballot.epoch === record.term.epoch && ballot.epoch > 0;
+  // A replaced master takes the Sentinels' epoch as its ballot before the adoption is on disk.
+  const isUnsaved =
+    ballot.coordinator === NO_COORDINATOR && record.term.master === plan.ordinal && record.term.epoch < ballot.epoch;
+  const isNewer = (epoch = -1) => epoch > ballot.epoch || ((hasNoTerm || isUnsaved) && epoch === ballot.epoch);
+  if (plan.strict || !isWritable(observed)) return NOTHING_TO_ADOPT;
+  const reported = reportedMaster(observed, since);
+  const master = ordinalOf(observed, reported.master);
+  if (!isNewer(reported.epoch) || reported.epoch >= MAX_EPOCH || master === undefined) {
+    return freshView(observed.sentinels.get(plan.nearest), since) ? NOTHING_TO_ADOPT : ASK_SENTINELS;
+  }
+  const needs = { sentinels: 100, servers: 100, own: 100 };
+  const address = addressOf(observed, master) as string;
+  const { epoch } = reported;
+  const isConfirmed =
+    reported.votes >= majority(plan.sentinels.length) &&
+    freshInfo(observed.servers.get(address), since)?.role === 'master';
+  // A replaced master accepts writes until its agent adopts the new one, which that agent may be unable to reach.
+  const isJoinedByPeer =
+    master !== plan.ordinal && member.peers.some(({ term }) => term.epoch === epoch && term.master === master);
+  if (!isConfirmed && !isJoinedByPeer) return idle(undefined, `the Sentinels report ${address} as master`, needs);
+  const [info, run] = [runningInfo(observed), server.run];
+  if (server.state === 'running' && !info) return idle(undefined, 'querying the local server', needs);
+  const hasSynced = info?.master === address && info.linkUp;
+  const joinedWith =
+    info && run !== undefined && !hasSynced
+      ? {
+          run,
+          replicationId: syncedId(info),
+          position:
+            memoryPosition(record, plan.ordinal, { run, info }) ??
+            storedPosition(record, plan.ordinal, storedData(observed)),
+        }
+      : undefined;
+  const position = master === plan.ordinal ? joinedWith?.position : undefined;
+  const ancestry = position && ancestryOf({ term: record.term, position });
+  const term = { epoch, master, isWritable: true, startOffset: 0, lineage: record.term.lineage, ancestry };
+  return idle({ ...record, promised: { ...NO_BALLOT, epoch }, term, joinedWith }, `adopting the master ${address}`);
+}
+
+const NOTHING_TO_ADOPT = idle(undefined, 'the Sentinels report no newer master');
+const ASK_SENTINELS = idle(undefined, 'the nearest Sentinel does not reply', { sentinels: 1000 });

@@ -1,0 +1,304 @@
+import { isRestoring } from '../../../../contract/receiving.js';
+import { hasSickDisk, hasSlowDisk } from '../../health/decide/disk-health.js';
+import { FIRST_EPOCH } from '../../protocol/local-position.js';
+import { isMajority, sizesInForce } from '../../protocol/membership.js';
+import { compareFiles, type Position, type ReceivedPosition } from '../../protocol/position.js';
+import { isElectable } from '../../protocol/rules.js';
+import type { Choice, Term } from '../../protocol/state.js';
+import { withLastWrites } from '../../replication/decide/replication-hints.js';
+import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from '../../state/reports.js';
+import { freshInfo, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
+import { isConsideredUp } from './detection.js';
+import { mayForce } from './forced-promotion.js';
+
+/** How long an election waits for the promise of a running server whose agent is reachable. */
+const PROMISE_WAIT_MS = 2000;
+/** How long an election that may lose data waits for a server that does not reply at all. */
+const SILENT_SERVER_WAIT_MS = 3000;
+
+export type Promised = AgentReport & { readonly position: Position };
+
+export interface SelectionInput {
+  readonly promises: readonly Promised[];
+  /** This agent's own report. */
+  readonly own: AgentReport;
+  /** The server to choose among equally up-to-date ones. */
+  readonly preferred?: number;
+  /** See `Ballot.suspects`. */
+  readonly suspects?: readonly number[];
+  /** The servers that promised much sooner than the others. They win a tie, because a slow server is a poor master. */
+  readonly prompt?: readonly number[];
+  /** The time since which the servers have been sealed. */
+  readonly since: number;
+}
+
+/** A choice, or the reason why the election must wait. */
+export type Selection = { readonly choice: Choice; readonly isCertain: boolean } | { readonly waitsFor: string };
+
+/**
+ * Chooses the master among the servers that have promised. The profiles differ only here: `strict` and `durable` choose a
+ * server only if it provably has every confirmed write. A server that the election is meant to replace ranks last,
+ * and is not waited for. The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | An operator ran `promote` | Choose that server |
+ * | Not `durable`: the master has stopped after a failed switchover, and no other server has its last writes | Wait up to 2 min for that master |
+ * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
+ * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to 2 min, because only that server has the unconfirmed writes |
+ * | A server provably has every confirmed write | Choose the most up-to-date such server |
+ * | `strict` and `durable` | Wait |
+ * | A server that has not promised is master, or may have newer data | Wait |
+ * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
+ * | A server's files cannot be read, and no server has their data | Wait |
+ * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
+ * | `cache`: no server has data | Choose an empty server after 30 s |
+ */
+export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
+  const { plan, now } = observed;
+  const { promises, own, since } = input;
+  const usable = rank(input);
+  const forced = mayForce(observed, own) && usable.find(({ ordinal }) => ordinal === plan.ordinal);
+  if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
+  const ranked = now - since < plan.whenAbandonedAfter ? withLastWrites(usable, [own, ...promises]) : usable;
+
+  const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
+  const missing = [...Array(length).keys()].filter((ordinal) => !promises.some((one) => one.ordinal === ordinal));
+  const conditionOf = (ordinal: number) => (ordinal === plan.ordinal ? own : recentReport(observed, ordinal))?.server;
+  const [lastTerm] = [own, ...promises].map(({ term }) => term).sort((a, b) => b.epoch - a.epoch);
+  const [best] = ranked;
+  const isLive = best !== undefined && wasInSync(best);
+  const lost = lostMaster(observed, lastTerm, since);
+  const expected = missing.filter((ordinal) => !(isLive && isPassedOver(observed, input, ordinal, best)));
+  const awaited = expected.filter(
+    (ordinal) =>
+      ordinal !== lost && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
+  );
+  if (!best || (awaited.length > 0 && awaitsPromises(observed, best, since))) return waitFor(best ? awaited : missing);
+
+  // The Sentinels of a new topology start with server 0 as master.
+  if (lastTerm?.epoch === 0 && missing.includes(0) && conditionOf(0) !== undefined) return waitFor([0]);
+
+  const master = lastTerm?.master;
+  const hasRestarted = !isLive && best.position.epoch > 0;
+  if (
+    hasRestarted &&
+    !(plan.holdsReplies && lastTerm?.isWritable) &&
+    master !== undefined &&
+    missing.includes(master)
+  ) {
+    const limit = `Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
+    if (now - since < plan.whenAbandonedAfter)
+      return { waitsFor: `the last master, server ${master}, is not back. ${limit}` };
+  }
+  const certain = ranked.find((candidate) => isElectable(candidate, promises));
+  const needsProof = lastTerm?.isWritable && requiresProof(observed, missing);
+  if (certain && (needsProof || (certain === best && isLive))) return { choice: choiceOf(certain), isCertain: true };
+  if (needsProof) return waitForProof(promises, best, missing);
+  const isLoading = (ordinal: number) => !isLive && conditionOf(ordinal) === 'loading';
+  const rivals = expected.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
+  if (rivals.length > 0) return waitFor(rivals);
+  return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+}
+
+/** Returns the candidates, best first. A suspect keeps its rank unless a server with current data can replace it. */
+function rank(input: SelectionInput): Promised[] {
+  const { promises, suspects = [] } = input;
+  const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, input));
+  const others = ranked.filter(({ ordinal }) => !suspects.includes(ordinal));
+  const [next] = others;
+  const isLastMaster = next?.position.wasMaster && next.position.epoch === ranked[0]?.position.epoch;
+  if (next && (wasInSync(next) || isLastMaster)) return [...new Set([...others, ...ranked])];
+  if (next === ranked[0]) return ranked;
+  // A replaced master that cannot sync from the suspect stays ahead of the replicas, and must not hide them.
+  const proven = others.filter((other) => wasInSync(other) && isElectable(other, promises));
+  return [...new Set([...proven, ...ranked])];
+}
+
+/** Whether the election stops waiting for a server's promise, because that server would be a worse master than `best`. */
+function isPassedOver(
+  observed: ObservedState,
+  { own, suspects, since }: SelectionInput,
+  ordinal: number,
+  best: Promised,
+): boolean {
+  const report = ordinal === own.ordinal ? own : recentReport(observed, ordinal);
+  // An agent that has seen the ballot seals its server, even if it cannot write the promise.
+  if (!report || report.ballot.epoch < best.ballot.epoch || !isWritable(observed)) return false;
+  if (suspects?.includes(ordinal) || report.disk?.hasFailed) return true;
+  return hasSickDisk(report) && !hasSickDisk(best) && observed.now - since >= PROMISE_WAIT_MS;
+}
+
+/** A restore dumps the head's data, so an empty server never becomes its head while a running one may have data. */
+function awaitsPromises({ now, incarnation }: ObservedState, best: Promised, since: number): boolean {
+  return now - since < PROMISE_WAIT_MS || (isRestoring(incarnation?.record) && best.position.epoch === 0);
+}
+
+/** Whether the successor of a master must provably have every confirmed write. A restore gives up those writes anyway. */
+function requiresProof({ plan, incarnation }: ObservedState, missing: readonly number[]): boolean {
+  // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
+  return plan.strict && (plan.syncsWrites || missing.length > 0) && !isRestoring(incarnation?.record);
+}
+
+/** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */
+function lostMaster(observed: ObservedState, term: Term | undefined, since: number): number | undefined {
+  const master = term?.master;
+  if (master === undefined || master === observed.plan.ordinal || term?.isWritable !== isWritable(observed))
+    return undefined;
+  return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
+}
+
+/** Whether a server that has not promised may be a better master than `best`. */
+function mayBeAhead(
+  observed: ObservedState,
+  ordinal: number,
+  best: Promised,
+  lastMaster: number | undefined,
+  since: number,
+): boolean {
+  const { now } = observed;
+  const address = addressOf(observed, ordinal);
+  const seen = observed.servers.get(address ?? '');
+  const info = freshInfo(seen, Math.max(since, now - REPLY_MAX_AGE_MS));
+  const isLive = wasInSync(best);
+  if (info)
+    return (
+      info.role === 'master' ||
+      (info.priority > 0 && (!isLive || (isWritable(observed) && info.offset > (best.position.stream?.offset ?? 0))))
+    );
+  if (!seen || (isLive && ordinal === lastMaster)) return false;
+  if (seen.askedAt >= since && !isSilent(seen, now)) return isOpaque(seen) && !isLive;
+  // The silence may be this pod's own isolation, during which the other servers have elected a master.
+  return now - since < SILENT_SERVER_WAIT_MS || isConsideredUp(observed, address, since);
+}
+
+/** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */
+function whyNotBest(
+  observed: ObservedState,
+  { promises, since }: SelectionInput,
+  best: Promised,
+  missing: readonly number[],
+): Selection | undefined {
+  const { plan, now } = observed;
+  const hasMajority = isMajority(
+    promises.map(({ ordinal }) => ordinal),
+    plan.servers.length,
+  );
+  // A read-only topology has no Sentinels, so only a majority of promises makes the choice unique.
+  if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
+  if (!isWritable(observed)) return undefined;
+  if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
+  const unreadable = waitForSalvage(promises, best, missing);
+  if (unreadable) return unreadable;
+  if (best.position.epoch > 0) {
+    // The election of the head has already waited for the missing servers.
+    if (hasMajority && !best.term.isWritable) return undefined;
+    const isLastMaster = reportedMaster(observed, now - REPLY_MAX_AGE_MS).master === best.address;
+    const isAbandoned = hasMajority && now - since >= plan.whenAbandonedAfter;
+    const hasAllWrites = isLastMaster && best.position.wasMaster && best.position.repair !== 'shortened';
+    return missing.length === 0 || isAbandoned || hasAllWrites ? undefined : waitFor(missing);
+  }
+  if (plan.whenEmpty !== 'start') {
+    const remedy =
+      missing.length > 0
+        ? `Waiting for ${nameServers(missing)}`
+        : 'All servers are empty. Restore a backup, or run promote --empty to start without data';
+    return { waitsFor: `no reachable server has data. ${remedy}. ${MANUAL_PROMOTION}` };
+  }
+  if (now - since >= plan.whenEmptyAfter) return undefined;
+  return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
+}
+
+/** Whether the server is running with data that has been current: it has synced since its start or its last demotion. */
+function wasInSync({ position, term }: Promised): boolean {
+  return position.stream !== undefined && !(position.wasMaster && position.epoch < term.epoch);
+}
+
+/** Returns the reason to wait if a server's unreadable files may hold data that `best` lacks. */
+function waitForSalvage(
+  promises: readonly Promised[],
+  { position: best }: Promised,
+  missing: readonly number[],
+): Selection | undefined {
+  const endsLater = ({ ordinal, term, position: { file, estimate = 0 } }: Promised) => {
+    if (!file) return best.estimate !== undefined && estimate > best.estimate;
+    // Only a master's marks count, because it can encode the commands after a mark differently from its replicas.
+    const end = term.master === ordinal ? { ...file, bytes: 0 } : file;
+    return !(best.file && compareFiles(best.file, end) >= 0);
+  };
+  const hasAllWrites = best.wasMaster && best.repair !== 'shortened';
+  const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWrites && endsLater(promised));
+  const ahead = promises.filter((promised) => promised.position.isUnreadable && isAhead(promised));
+  if (ahead.length === 0) return undefined;
+  const servers = nameServers(ahead.map(({ ordinal }) => ordinal).sort());
+  const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
+  return {
+    waitsFor: `the data files of ${servers} cannot be read, and no reachable server has their data.${cause} See the runbook 'A damaged data file'`,
+  };
+}
+
+function waitForProof(promises: readonly Promised[], best: Promised, missing: readonly number[]): Selection {
+  const unreadable = waitForSalvage(promises, best, missing);
+  if (unreadable) return unreadable;
+  const cause =
+    missing.length > 0 ? `Waiting for ${nameServers(missing)}` : 'Data has been lost on at least one server';
+  return { waitsFor: `no reachable server provably has every confirmed write. ${cause}. ${MANUAL_PROMOTION}` };
+}
+
+function waitFor(ordinals: readonly number[]): Selection {
+  if (ordinals.length === 0) return { waitsFor: 'no server can load its data files' };
+  return { waitsFor: `the election is waiting for ${nameServers(ordinals)}, which may have the newest data` };
+}
+
+function choiceOf({ ordinal, position }: Promised): Choice {
+  return { master: ordinal, position };
+}
+
+/** Returns a positive number if `one` is the better master. The lowest ordinal wins a tie, because a rolling update replaces it last. */
+function compare(one: Promised, other: Promised, { preferred, prompt }: SelectionInput): number {
+  const by = (holds: (report: Promised) => boolean | undefined) => Number(holds(one) ?? 0) - Number(holds(other) ?? 0);
+  return (
+    compareCopies(one, other) ||
+    by(({ ordinal }) => ordinal === preferred) ||
+    // A new topology always starts with server 0, even if its pod is the slowest.
+    by(({ canServe, ballot }) => ballot.epoch > FIRST_EPOCH && canServe) ||
+    by(({ position }) => position.wasMaster) ||
+    by((report) => report.term.epoch > 0 && !hasSlowDisk(report) && !report.disk?.isFull) ||
+    by(({ position }) => !position.mayHaveLostWrites) ||
+    by(({ ordinal, term }) => term.epoch > 0 && prompt?.includes(ordinal)) ||
+    other.ordinal - one.ordinal
+  );
+}
+
+/** Returns a positive number if `one` probably has newer data than `other`. */
+function compareCopies(one: Promised, other: Promised): number {
+  const [first, second] = [one.position, other.position];
+  if (!(first.received || second.received) || first.epoch === 0 || second.epoch === 0)
+    return compareData(first, second);
+  const [a, b] = [asReceived(one), asReceived(other)];
+  if (a.id === b.id) return a.offset - b.offset || Number(!first.received) - Number(!second.received);
+  return a.epoch - b.epoch || a.since - b.since;
+}
+
+/** Expresses any position in the terms of received data, which outranks the data that it has replaced. */
+function asReceived({ position, term }: Promised): ReceivedPosition {
+  const { received, stream, file, epoch, maxEpoch } = position;
+  if (stream) return { ...stream, epoch: stream.offset > 0 ? epoch : 0, since: Infinity };
+  return received ?? { epoch: file?.epoch ?? (term.isWritable ? maxEpoch : epoch), id: '', offset: 0, since: 0 };
+}
+
+/** Estimates which server has more data. Unlike `covers`, the result proves nothing. */
+function compareData(one: Position, other: Position): number {
+  if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
+  if (one.epoch !== other.epoch) return one.epoch - other.epoch;
+  const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
+  if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
+  if (!one.stream && !other.stream) {
+    const extent = ({ estimate }: Position) => estimate ?? Number.MAX_SAFE_INTEGER;
+    return one.file && other.file ? compareFiles(one.file, other.file) : byRole || extent(one) - extent(other);
+  }
+  // A running server needs no time to load, so it wins unless the file has a mark that the running server has missed.
+  const offsetOf = ({ stream, file, epoch }: Position) => stream?.offset ?? (file?.epoch === epoch ? file.offset : 0);
+  return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);
+}

@@ -1,0 +1,378 @@
+import { existsSync } from 'node:fs';
+import { rm, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parseInfo, positionIn, type ReplicationPosition } from '../../../redis/info.js';
+import { describe, type Outcome } from '../../../redis/outcome.js';
+import { retry } from '../../runtime/retry.js';
+import type { AgentContext } from '../agent-context.js';
+import { readText, remove, replaceFile } from '../common/files.js';
+import { pidFilePath } from '../config/paths.js';
+import { readIncarnation } from '../receiving/incarnation.js';
+import type { WaitTracker } from '../report/log.js';
+import { readSentinelState, removeTemporaryFiles } from '../sentinel/sentinel-state.js';
+import { event } from '../state/events.js';
+import type { ObservedState, SavedSentinelState, VolumeData } from '../state/observed-state.js';
+import type { Substitute } from '../state/orders.js';
+import { NO_DATA } from '../state/position.js';
+import type { SavedMemory } from '../state/saved-memory.js';
+import { noteNoSnapshot, noteSnapshot, SNAPSHOT } from '../storage/data-files.js';
+import { recordChecksums } from '../storage/increments.js';
+import { assertWritable, DataDirectory, type LoadFailure } from '../storage/volume.js';
+import type { VolumeFacts } from '../storage/volume-writes.js';
+import { type ContainerRun, EngineContainer } from './container.js';
+import type { ServerConnections } from './transport.js';
+
+/** The interval between attempts to use a volume that has failed. */
+const VOLUME_RETRY_MS = 5000;
+/** The name under which `WaitTracker` reports a server that fails to start. */
+const START_WAIT_KEY = 'start';
+/** A shell's exit status for a process that was killed by a signal is this number plus the signal number. */
+const SIGNAL_STATUS = 128;
+/** The exit statuses of a crash, as opposed to an external kill: SIGILL, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+const CRASH_STATUSES = [4, 6, 7, 8, 11].map((signal) => SIGNAL_STATUS + signal);
+
+/**
+ * Tracks the starts and exits of the pod's server and Sentinel. Inspects the volume before each start, and saves the
+ * state that a restarted agent needs. The saved state is ignored if the server or Sentinel has restarted since.
+ */
+export class Lifecycle {
+  readonly redis: EngineContainer;
+  readonly sentinel: EngineContainer;
+  readonly volume: DataDirectory;
+  data: VolumeData = { there: false, position: NO_DATA };
+  /** Whether the previous server crashed as a replica, as it does if it rejects a replicated command. */
+  hasReplicaCrashed = false;
+  sentinelState: SavedSentinelState;
+  private readonly stateFile: StateFile;
+  private saved: SavedState;
+  /** The ID (token) of the container run in which this agent process last started the server. */
+  private startedHere?: string;
+  /** The task that records the checksums of the AOF, from the server's start until the volume is inspected again. */
+  private recorder?: { readonly stop: AbortController; readonly done: Promise<void> };
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly facts: VolumeFacts,
+    private readonly waiting: WaitTracker,
+    private readonly isServerConnected: () => boolean,
+    /** Requests a call of `poll()`. */
+    changed = () => context.changed(),
+  ) {
+    const { settings, clock } = context;
+    const { runDir } = settings;
+    this.volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots, context.log);
+    this.redis = new EngineContainer(runDir, 'redis', clock.now(), (run) => this.prepareServer(run), changed);
+    this.sentinel = new EngineContainer(runDir, 'sentinel', clock.now(), () => this.prepareSentinel(), changed);
+    this.sentinelState = this.readSentinelState();
+    this.stateFile = new StateFile(runDir);
+    this.saved = this.stateFile.read();
+  }
+
+  poll(now: number): void {
+    this.redis.poll(now);
+    this.sentinel.poll(now);
+    const { persistent, snapshots } = this.context.settings;
+    if (this.recorder || this.redis.runningToken === undefined || !persistent || snapshots) return;
+    const stop = new AbortController();
+    this.recorder = { stop, done: recordChecksums(this.volume.aofDir, stop.signal) };
+  }
+
+  /** Reads the data files again while the server is sealed. The result is dropped if the server exits in the meantime. */
+  async readData(): Promise<void> {
+    const { since } = this.redis.process;
+    const { data } = await this.volume.read('', undefined, readIncarnation(this.context.settings.dataDir)?.id);
+    if (this.redis.process.since === since) this.data = data;
+  }
+
+  /** Records that the server is about to be started. */
+  started(start: ServerStart): void {
+    this.startedHere = start.token;
+    this.write({ ...this.saved, server: { ...start, data: this.data, loaded: false } });
+  }
+
+  /** Whether the server of the container run `token` has exited with status 0, and no server has started since. */
+  hasExitedCleanly(token: string): boolean {
+    const exit = this.redis.lastExit();
+    return exit?.token === token && exit.status === 0 && this.saved.server?.token === token;
+  }
+
+  /** Whether the running server was started by this agent process instead of an earlier one. */
+  get hasStarted(): boolean {
+    return this.startedHere !== undefined && this.startedHere === this.redis.runningToken;
+  }
+
+  /**
+   * Loads the state that was saved before the agent restarted. The state of a server or Sentinel is used only if that
+   * process is still running. Call `poll()` first.
+   */
+  loadState(): Partial<SavedMemory> {
+    const { memory = {}, server, sentinelToken } = this.saved;
+    const sameServer = server !== undefined && server.token === this.redis.runningToken;
+    const sameSentinel = sentinelToken !== undefined && sentinelToken === this.sentinel.runningToken;
+    if (sameServer) this.data = server.data;
+    const { patient, ...ofServer } = memory;
+    // `patient` means that the Sentinel's down-after is raised. Without saved state for this Sentinel, assume that the
+    // agent that started it has raised down-after, or was about to.
+    const hasRaisedDownAfter = sameSentinel ? patient : true;
+    const isKnown = this.sentinel.runningToken !== undefined && hasRaisedDownAfter !== undefined;
+    return { ...(sameServer && ofServer), ...(isKnown && { patient: hasRaisedDownAfter }) };
+  }
+
+  saveState(memory: SavedMemory, observed: ObservedState): void {
+    const { saved } = this;
+    let { server } = saved;
+    const serverToken = this.redis.runningToken;
+    const sentinelToken = this.sentinel.runningToken ?? saved.sentinelToken;
+    if (server && server.token === serverToken && !server.loaded) {
+      const seen = observed.servers.get(observed.plan.me);
+      if (seen?.info?.loading === false && seen.infoAt >= observed.server.since) server = { ...server, loaded: true };
+    } else if (serverToken !== undefined && server?.token !== serverToken) {
+      // There is no record of this server's start, so assume that it has loaded its data.
+      server = { token: serverToken, data: this.data, loaded: true };
+    }
+    const hasLoaded = server?.loaded === true && server.token === serverToken;
+    if (hasLoaded) this.waiting.clear(START_WAIT_KEY);
+    const blameless = hasLoaded ? undefined : saved.blameless;
+    const same = server === saved.server && sentinelToken === saved.sentinelToken;
+    if (!same || memory !== saved.memory || blameless !== saved.blameless) {
+      this.write({ ...saved, memory, server, sentinelToken, blameless });
+    }
+  }
+
+  private write(saved: SavedState): void {
+    this.saved = saved;
+    try {
+      this.stateFile.write(saved);
+      this.waiting.clear('notes');
+    } catch (error) {
+      // The state is only needed after a restart of the agent, so continue without it.
+      this.waiting.set('notes', `volume: ${(error as Error).message}`, 'error');
+    }
+  }
+
+  private async prepareServer(run: ContainerRun): Promise<void> {
+    const { settings, log } = this.context;
+    // Remove a switchover request that a killed hook has left behind.
+    remove(join(settings.runDir, 'hand-over.asked'));
+    this.recorder?.stop.abort();
+    await this.recorder?.done;
+    this.recorder = undefined;
+    const wasReplica = this.saved.server?.loaded === true && !this.saved.memory?.seenAsMaster;
+    this.hasReplicaCrashed = wasReplica && CRASH_STATUSES.includes(this.redis.lastExit()?.status ?? 0);
+    const status = this.exitedEarly();
+    if (status !== undefined) {
+      // The operator wanted to promote the data that has failed to load, and not the empty server that would start next.
+      remove(join(settings.runDir, 'promote'));
+      const why = `the server exited with status ${status} before it was ready. See the log of the redis container`;
+      this.waiting.set(START_WAIT_KEY, why, 'error');
+    }
+    await this.retryUntilSuccess('server', async () => {
+      await this.volume.ensureWritable();
+      const suspect = this.failedToLoad(status);
+      if (suspect !== undefined && this.saved.server?.aside) await this.restoreSetAside();
+      const loadFailureStatus = this.saved.blameless ? undefined : suspect;
+      const failure = loadFailureStatus === undefined ? this.saved.failure : { status: loadFailureStatus };
+      const id = readIncarnation(settings.dataDir)?.id;
+      const { data, fingerprint } = await this.volume.inspect(run.version, failure, id);
+      if (loadFailureStatus !== undefined)
+        this.write({ ...this.saved, failure: { status: loadFailureStatus, fingerprint } });
+      if (data.fault !== undefined) log(event('data-unreadable', {}, data.fault));
+      this.data = data;
+    });
+  }
+
+  /**
+   * Returns the exit status if the previous server failed or crashed before it had loaded its data. An external kill
+   * does not count.
+   */
+  private exitedEarly(): number | undefined {
+    const exit = this.redis.lastExit();
+    const { server } = this.saved;
+    if (!server || exit?.token !== server.token || server.loaded) return undefined;
+    const isFailureOrCrash = (exit.status > 0 && exit.status < SIGNAL_STATUS) || CRASH_STATUSES.includes(exit.status);
+    return isFailureOrCrash ? exit.status : undefined;
+  }
+
+  /** Returns the exit status if the data files may have caused the exit. */
+  private failedToLoad(status: number | undefined): number | undefined {
+    if (this.saved.server?.substitute) return undefined;
+    // Without a PID file, the server exited before loading its data, for example because of an unknown setting.
+    if (!existsSync(pidFilePath(this.context.settings.runDir))) return undefined;
+    // Since Redis 7.2, the port is bound after the PID file is written. If another process replies there, that was the
+    // cause.
+    return this.isServerConnected() ? undefined : status;
+  }
+
+  /**
+   * Moves back the data files that the agent set aside as damaged. Called if the server also fails to start without
+   * them.
+   *
+   * The real cause is then something else, such as a missing module or an unknown command in an ACL rule. Such errors
+   * make the server exit in the same way as a damaged file does.
+   */
+  private async restoreSetAside(): Promise<void> {
+    const { server } = this.saved;
+    const files = server?.data.there ? await this.volume.restoreSetAside() : undefined;
+    if (files !== undefined) {
+      await this.facts.write('incomplete', false);
+      this.context.log(event('data-moved-back', { files, reason: 'server-also-exits-without-them' }));
+    }
+    const blameless = { blameless: true, failure: undefined };
+    this.write({ ...this.saved, ...blameless, server: server && { ...server, aside: false } });
+  }
+
+  private async prepareSentinel(): Promise<void> {
+    const { dataDir } = this.context.settings;
+    await this.retryUntilSuccess('sentinel', async () => {
+      await assertWritable(join(dataDir, 'sentinel'));
+      await removeTemporaryFiles(dataDir);
+      this.sentinelState = this.readSentinelState();
+    });
+  }
+
+  private async retryUntilSuccess(part: string, job: () => Promise<void>): Promise<void> {
+    const onError = ({ message }: Error) => this.waiting.set(part, message, 'error');
+    await retry(job, { delayMs: VOLUME_RETRY_MS, onError });
+    this.waiting.clear(part);
+  }
+
+  private readSentinelState(): SavedSentinelState {
+    const { settings, plan, memberNames } = this.context;
+    return readSentinelState(settings.dataDir, settings.masterName, plan.servers, memberNames);
+  }
+}
+
+export const STATE_FILE = 'agent.json';
+
+/** One start of the server. */
+export interface ServerStart {
+  /** The unique ID of the container run, which changes each time the container restarts. */
+  readonly token: string;
+  /** Whether the data files were moved aside as damaged before this start. */
+  readonly aside?: boolean;
+  /** The data that the server loads instead of its AOF. */
+  readonly substitute?: Substitute;
+}
+
+/** The saved state of the current or most recent server process. */
+export interface ServerRun extends ServerStart {
+  readonly data: VolumeData;
+  /** Whether the server has finished loading its data. */
+  readonly loaded: boolean;
+}
+
+export interface SavedState {
+  readonly memory?: Partial<SavedMemory>;
+  readonly server?: ServerRun;
+  /** The last failure to load the data files. */
+  readonly failure?: LoadFailure;
+  /**
+   * True if the server also failed to start after its data files were moved aside, which shows that the files are not
+   * the cause. The agent then does not treat them as damaged again until the server has started successfully.
+   */
+  readonly blameless?: boolean;
+  /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */
+  readonly sentinelToken?: string;
+}
+
+/** Stores the agent's state in `agent.json` on the pod's memory volume. The file contains no passwords. */
+class StateFile {
+  private readonly path: string;
+  private text: string;
+
+  constructor(runDir: string) {
+    this.path = join(runDir, STATE_FILE);
+    this.text = readText(this.path) ?? '{}';
+  }
+
+  read(): SavedState {
+    try {
+      return JSON.parse(this.text) as SavedState;
+    } catch {
+      // The file is replaced atomically, so it should never be corrupt. If it is, start without saved state.
+      return {};
+    }
+  }
+
+  write(state: SavedState): void {
+    const text = JSON.stringify(state);
+    if (text === this.text) return;
+    replaceFile(this.path, text);
+    this.text = text;
+  }
+}
+
+const MIB = 2 ** 20;
+/**
+ * Matches the INFO of a server that has or had hash fields with a TTL. A restarted server may resume only if it gets the
+ * same data by applying the missed writes late. Redis 8.8 does not for such fields: it ignores a replicated HPERSIST, and
+ * restarts HINCRBY at 0, once the field's old TTL has passed.
+ */
+const USES_FIELD_TTLS = /subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m;
+const UNFINISHED =
+  'the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod';
+
+/**
+ * Makes a stopping replica save a snapshot, from which its next start can resume replication (see engine/decide/start.ts).
+ *
+ * The server saves the snapshot on SIGTERM, after its last write to the AOF, and does not exit if that fails. An exit
+ * status of 0 therefore proves that both files have the same data.
+ */
+export class RestartSnapshot {
+  /** The run of the server that will save a snapshot, and its position at the time of the request. */
+  private requested?: { readonly token: string; readonly position: ReplicationPosition };
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+    private readonly lifecycle: Lifecycle,
+  ) {}
+
+  /**
+   * Configures the server to save a snapshot on SIGTERM, or records why it will not.
+   * @param obstacle the reason against a snapshot that the decision has found, if any
+   */
+  async request(obstacle: string | undefined): Promise<void> {
+    const { settings, log } = this.context;
+    const token = this.lifecycle.redis.runningToken;
+    // A server that is configured with snapshots saves and loads them by itself.
+    if (!settings.persistent || settings.snapshots || token === undefined) return;
+    const reason = obstacle ?? (await this.configure(token));
+    if (reason !== undefined) log(event('snapshot-skipped', {}, reason));
+    await noteNoSnapshot(settings.dataDir, reason ?? UNFINISHED);
+  }
+
+  /** Marks the snapshot as usable if the server has saved it. Call this after the server's exit. */
+  async finish(): Promise<void> {
+    const { settings, log } = this.context;
+    if (!this.requested) return;
+    if (!this.lifecycle.hasExitedCleanly(this.requested.token)) return log(event('snapshot-skipped', {}, UNFINISHED));
+    await noteSnapshot(settings.dataDir, this.requested.position);
+    log(event('snapshot-saved'));
+  }
+
+  /** Returns the reason if the server will not save a snapshot. */
+  private async configure(token: string): Promise<string | undefined> {
+    const reply = await this.send(['INFO', 'memory', 'replication', 'keyspace', 'commandstats']);
+    if (reply.kind !== 'reply') return `INFO failed: ${describe(reply)}`;
+    if (this.context.settings.engine === 'redis' && USES_FIELD_TTLS.test(String(reply.reply)))
+      return 'hash fields have TTLs, and Redis can lose late changes to such fields';
+    const info = parseInfo(String(reply.reply));
+    const folder = join(this.context.settings.dataDir, 'redis');
+    // The AOF is newer than this file, which the snapshot would replace anyway.
+    await rm(join(folder, SNAPSHOT), { force: true });
+    const { bavail, bsize } = await statfs(folder);
+    // A snapshot is smaller than the same data in memory.
+    const [needed, free] = [Number(info.get('used_memory')) / MIB, (bavail * bsize) / MIB];
+    if (free < needed)
+      return `a snapshot needs up to ${Math.ceil(needed)} MiB, but the volume has ${Math.floor(free)} MiB free. Enlarge the volume`;
+    const outcome = await this.send(['CONFIG', 'SET', 'shutdown-on-sigterm', 'save']);
+    if (outcome.kind !== 'reply') return `CONFIG SET failed: ${describe(outcome)}`;
+    this.requested = { token, position: positionIn(info) };
+    return undefined;
+  }
+
+  private async send(command: readonly string[]): Promise<Outcome> {
+    return this.servers.link(this.context.plan.me)?.request(command) ?? { kind: 'silent', afterMs: 0 };
+  }
+}

@@ -1,0 +1,124 @@
+import { randomUUID } from 'node:crypto';
+import { isIP } from 'node:net';
+import { join } from 'node:path';
+import {
+  CONNECTION_TEST_TIMEOUT_MS,
+  type ConnectionTest,
+  type PasswordTest,
+} from '../../../contract/connection-test.js';
+import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
+import { ask } from '../../../redis/connection.js';
+import { type Endpoint, formatAddress } from '../../../redis/endpoint.js';
+import { derivedPassword } from '../../../redis/internal-users.js';
+import { describe, type Outcome } from '../../../redis/outcome.js';
+import { reportedAddress } from '../../../redis/sentinel.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { listedUsers, loginOf } from '../credentials/accounts.js';
+import { Passwords, readSecret, UserPasswords } from '../credentials/passwords.js';
+import { AGENT_LIMITS } from '../engine/link.js';
+import { certificateRequirements, dialsTls, readCertificate } from '../tls/tls-store.js';
+
+/**
+ * Tests whether this pod can connect to each member's Service, to the master that each Sentinel reports, and to
+ * `services`. It opens new connections, because existing ones keep working after a Service or a NetworkPolicy has
+ * changed.
+ *
+ * The test logs in only to the Sentinels. For the other targets, a `NOAUTH` error is enough to prove that a server
+ * replied.
+ * @param services more Services to test, each as `NAME:PORT` in this pod's namespace
+ * @throws Error if the mounted certificate is invalid
+ */
+export async function testConnections(settings: AgentSettings, services: readonly string[]): Promise<ConnectionTest[]> {
+  const { servers, sentinels, redisPort, masterName } = settings;
+  // Use the port that clients use. In the durable profile, that port belongs to the gateway, and the agent normally
+  // uses a different one.
+  const sentinelPort = SENTINEL_PORT;
+  const tls = tlsOptions(settings);
+  const send = (endpoint: Endpoint, ...command: string[]) =>
+    ask({ ...endpoint, tls }, command, CONNECTION_TEST_TIMEOUT_MS, AGENT_LIMITS);
+  const ping = async (host: string, port: number) => resultOf(host, port, await send({ host, port }, 'PING'));
+  const askSentinel = async (host: string): Promise<ConnectionTest> => {
+    const endpoint = { host, port: sentinelPort, ...loginOf(settings, 'agent', sentinelPassword(settings)) };
+    const outcome = await send(endpoint, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName);
+    const master = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
+    if (!master) return resultOf(host, sentinelPort, outcome);
+    return { ...resultOf(host, sentinelPort, await send(master, 'PING')), master: formatAddress(master) };
+  };
+  const domain = servers[0]?.replace(/^[^.]*/, '') ?? '';
+  return Promise.all([
+    ...servers.map((host) => ping(host, redisPort)),
+    // The gateway's read port replies on a master and on a replica, but only if the gateway can confirm the reply.
+    ...(settings.gatewayPort === undefined ? [] : servers.map((host) => ping(host, RELAY_READ_PORT))),
+    ...sentinels.map(askSentinel),
+    ...services.map((service) => service.split(':')).map(([name, port]) => ping(`${name}${domain}`, Number(port))),
+  ]);
+}
+
+function resultOf(host: string, port: number, outcome: Outcome): ConnectionTest {
+  const service = isIP(host) === 0 ? host.replace(/\..*/, '') : host;
+  const awaitsSync = outcome.kind === 'busy' && outcome.message.startsWith('MASTERDOWN');
+  const hasReplied = outcome.kind === 'reply' || outcome.kind === 'denied' || awaitsSync;
+  return { service, port, problem: hasReplied ? undefined : describe(outcome) };
+}
+
+function sentinelPassword({ passwordsDir, sentinelPassword: source }: AgentSettings): string | undefined {
+  if (source === 'none') return undefined;
+  return Passwords.load(passwordsDir, {}, source === 'same' ? 'passwords' : 'sentinel-passwords')?.used;
+}
+
+/**
+ * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a certificate
+ * that the user supplies need not include the full name of every Service.
+ */
+export function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
+  if (!settings.tls || !dialsTls(settings)) return undefined;
+  const { value, fault } = readCertificate(settings.tls.dir, certificateRequirements(settings, settings.tls));
+  if (!value) throw new Error(`tls: ${fault}`);
+  return { ca: value.ca, cert: value.cert, key: value.key, checkServerIdentity: () => undefined };
+}
+
+/**
+ * Tries a password for every user on this pod's server and Sentinel, each on a new connection.
+ * @throws Error if a process neither accepts nor refuses a login, or if a new pod could not use a mounted Secret
+ */
+export async function testPassword(settings: AgentSettings, password: string): Promise<PasswordTest> {
+  const { passwordFile, sentinelPassword, passwordsDir, usersDir = '' } = settings;
+  if (passwordFile === undefined) throw new Error('The topology has no password.');
+  const users = usersDir === '' ? [] : listedUsers(settings);
+  const files = [
+    passwordFile,
+    ...(typeof sentinelPassword === 'object' ? [sentinelPassword.file] : []),
+    ...users.map((user) => join(usersDir, user)),
+  ];
+  const mounted = files.map((file) => {
+    const { value, fault } = readSecret(file);
+    if (value === undefined) throw new Error(`A new pod could not use ${file}: ${fault}.`);
+    return value;
+  });
+  const stored = (['passwords', 'sentinel-passwords'] as const).map((name) => Passwords.load(passwordsDir, {}, name));
+  const userPasswords = new UserPasswords(passwordsDir, usersDir, users);
+  return {
+    acceptedFor: await acceptingUsers(settings, users, password),
+    isCurrent: mounted.includes(password) || stored.some((one) => one?.used === password),
+    isRotating: stored.some((one) => one?.accepted) || users.some((user) => userPasswords.hashesOf(user).length > 1),
+  };
+}
+
+async function acceptingUsers(settings: AgentSettings, users: readonly string[], password: string): Promise<string[]> {
+  const { local: host, hasServer, hasSentinel, redisPort, sentinelPort } = settings;
+  const tls = tlsOptions(settings);
+  const accepted = new Set<string>();
+  for (const port of [...(hasServer ? [redisPort] : []), ...(hasSentinel ? [sentinelPort] : [])]) {
+    const accepts = async (user: string, tried: string) => {
+      const outcome = await ask({ host, port, tls }, ['AUTH', user, tried], CONNECTION_TEST_TIMEOUT_MS, AGENT_LIMITS);
+      if (outcome.kind === 'reply') return true;
+      if (outcome.kind === 'denied' && outcome.message.startsWith('WRONGPASS')) return false;
+      throw new Error(`The login on port ${port} could not be tested: ${describe(outcome)}.`);
+    };
+    // The default user of an open Sentinel accepts every password.
+    const isOpen = port === sentinelPort && (await accepts('default', randomUUID()));
+    for (const user of isOpen ? users : ['default', ...users]) if (await accepts(user, password)) accepted.add(user);
+    if (settings.users && (await accepts('agent', derivedPassword(password, 'agent')))) accepted.add('agent');
+  }
+  return [...accepted];
+}

@@ -1,0 +1,213 @@
+import type { EventFields } from '../../../../contract/agent-events.js';
+import { isBusyWithScript } from '../../sentinel/decide/down-after.js';
+import { event } from '../../state/events.js';
+import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import { idle, type Step } from '../../state/orders.js';
+import { hasDiscardedData } from '../../state/position.js';
+import { recentReports } from '../../state/reports.js';
+import { localServer, majority, runningInfo } from '../../state/views.js';
+import { isStallShared } from './disk-health.js';
+
+/** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
+export const HANG_TIMEOUT_MS = 60_000;
+/**
+ * An unanswered WAIT counts as a sign of a hung server only if an INFO has also been unanswered for this long. WAIT by
+ * itself proves nothing, because it also blocks while writes are paused.
+ */
+const INFO_PENDING_MS = 500;
+const KILL_RETRY_MS = 5000;
+/**
+ * After a stall of its own process, the agent waits this long before it kills a server that seems to hang. The server's
+ * reply may have arrived during the stall and still be unread. If the whole node was frozen, the server also needs time
+ * to reply.
+ */
+const MIN_RUN_WITHOUT_STALL_MS = 50;
+/** Stalls of the agent that are shorter than this are ignored as measurement noise. */
+const STALL_THRESHOLD_MS = 20;
+
+export interface HangMemory {
+  readonly killedAt?: number;
+  /**
+   * The start of the agent's current period without a stall, and its total stall time (`realNow - now`) at that moment.
+   */
+  readonly runs?: { readonly since: number; readonly stalledMs: number };
+}
+
+/** The facts that `decideHang` needs from the other decisions. */
+export interface HangInput {
+  readonly own?: AgentReport;
+  /** Whether the server started without its AOF, and has not synced yet. */
+  readonly isUnloaded?: boolean;
+  /** Whether the file that such a server skipped no longer has its data. */
+  readonly hasLostFile?: boolean;
+  /** Whether the preStop hook has returned, so that the server may be saving a snapshot. */
+  readonly isStopping?: boolean;
+}
+
+/**
+ * Kills the local server if it has stopped replying or cannot recover by itself. No other decision does.
+ *
+ * The Sentinels replace a hung master after down-after. If the hung master
+ * then resumed, it would acknowledge the writes queued in its sockets before it was demoted, which is a split brain. A
+ * killed server cannot resume, and is replaced at once.
+ *
+ * The agent measures how long a request on an established connection has had no reply, excluding the agent's own
+ * stalls. Any reply ends the wait, even if a slow disk or a busy node has delayed it.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The volume's record is lost, so the server's position is unknown | Kill the server |
+ * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
+ * | An election has chosen a server that started without its AOF | Kill the server, so that it loads its file |
+ * | A client has enabled the AOF of such a server, which empties the file | Kill the server, so that its position is read again |
+ * | A client has made the replica writable, and its master is up | Kill the server, so that a full sync replaces its data |
+ * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
+ * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
+ * | `strict`: an election has begun, and a restarted agent has had no reply from the master for half of `maxLag` | Kill the server |
+ * | The server is not running, refuses connections, or replies | None |
+ * | `strict`: a master has not replied for `maxLag`, which is at least 1 s less than down-after | Kill the server, unless most disks are stalled too |
+ * | Any server has not replied for 60 s, or a stopping server for the grace period if that is longer | Kill the server |
+ * | The limit is reached, but the agent itself has just stalled | Wait another 50 ms |
+ *
+ * If the whole pod hangs, the agent hangs too and cannot kill the server.
+ */
+export function decideHang(
+  observed: ObservedState,
+  memory: HangMemory,
+  seenAsMaster: boolean,
+  input: HangInput = {},
+): Step<HangMemory> {
+  const { plan, now } = observed;
+  const seen = localServer(observed);
+  if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
+    return idle(memory, 'the server is not listening');
+  }
+  const reason = whyUseless(observed, seenAsMaster, input);
+  if (reason !== undefined) return kill(observed, memory, { reason });
+  // A pause of writes blocks the PUBLISH that precedes WAIT, but never INFO. So a later INFO reply proves that the
+  // server is alive.
+  const { confirmPendingSince } = observed;
+  const { answeredAt = Number.NEGATIVE_INFINITY } = seen;
+  const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
+  const confirmSilence = unanswered ? now - confirmPendingSince : 0;
+  if (seen.pendingSince === undefined) {
+    return idle(memory, 'the server replies', confirmSilence >= 150 ? { own: 100 } : {});
+  }
+  const infoSilence = now - seen.pendingSince;
+  const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
+  const timeout = Math.max(HANG_TIMEOUT_MS, input.isStopping ? plan.grace : 0);
+  const isUrgent = plan.strict && !plan.holdsReplies && seenAsMaster && !isStallShared(observed, input.own);
+  const limit = isUrgent ? plan.maxLag : timeout;
+  const waiting = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
+  if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory };
+  const runs = runningSince(observed, memory);
+  const watching: HangMemory = { ...memory, runs };
+  if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory: watching };
+  return kill(observed, watching, { silentMs: Math.round(silence), limitMs: limit, reason: 'unresponsive' });
+}
+
+/** Returns the reason to kill a server before its reply has timed out, if there is one. */
+function whyUseless(
+  observed: ObservedState,
+  seenAsMaster: boolean,
+  { own, isUnloaded, hasLostFile }: HangInput,
+): string | undefined {
+  const { plan, now, server, busySince, divergedRun } = observed;
+  if (own?.server === 'recovering') return 'record-lost';
+  if (hasLostFile) return 'file-overwritten';
+  if (isUnloaded) return own?.isPreparing ? 'elected-without-its-file' : undefined;
+  if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
+  if (divergedRun && divergedRun === server.run && runningInfo(observed)?.linkUp) return 'replica-was-writable';
+  if (seenAsMaster && cannotBeSealed(observed, own)) return 'replaced-while-unresponsive';
+  if (busySince === undefined || !plan.strict || !seenAsMaster) return undefined;
+  if (!isBusyWithScript(observed)) return 'script-timeout';
+  // A script delays CLIENT PAUSE, so a busy master cannot be fenced.
+  const isIsolated = recentReports(observed).length + 1 < majority(plan.servers.length);
+  return isIsolated && !plan.holdsReplies && now - busySince >= plan.maxLag ? 'long-script-while-isolated' : undefined;
+}
+
+/** Whether an election is replacing a `strict` master whose restarted agent cannot connect to it to pause its writes. */
+function cannotBeSealed(observed: ObservedState, own: AgentReport | undefined): boolean {
+  const { plan, now, server } = observed;
+  if (!plan.strict || plan.holdsReplies || !own || own.ballot.epoch <= own.term.epoch) return false;
+  return localServer(observed)?.answeredAt === undefined && now - server.since >= plan.maxLag / 2;
+}
+
+function kill({ now }: ObservedState, memory: HangMemory, fields: EventFields): Step<HangMemory> {
+  if (memory.killedAt !== undefined && now - memory.killedAt < KILL_RETRY_MS) {
+    return { ...idle(memory, 'the server was killed'), again: 200 };
+  }
+  return {
+    ...idle({ killedAt: now }, 'killing the server'),
+    orders: [{ do: 'end-server' }],
+    log: [event('server-killed', fields)],
+  };
+}
+
+function runningSince({ now, realNow }: ObservedState, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
+  const stalledMs = realNow - now;
+  // `runs` may date from an earlier time when the server did not reply. It still applies only if the agent has not
+  // stalled since.
+  return runs !== undefined && stalledMs - runs.stalledMs < STALL_THRESHOLD_MS ? runs : { since: now, stalledMs };
+}
+
+/** The longest interval between CPU samples. */
+const MAX_SAMPLE_INTERVAL_MS = 8000;
+/** A busy loop begins when a pod returns, so samples become rare after this many normal ones with all pods present. */
+const CALM_SAMPLES = 20;
+/** A Sentinel may be in a busy loop if it uses at least this percentage of one CPU core. About 2% is normal. */
+export const BUSY_LOOP_CPU_PERCENT = 25;
+
+export interface BusyLoopMemory {
+  /** Whether the Sentinel's previous CPU sample was high enough to suggest a busy loop. */
+  readonly isBusy?: boolean;
+  /** The number of normal samples since the last high one, and since another server's agent was last missing. */
+  readonly normalSamples?: number;
+  readonly everyMs: number;
+  readonly seenAt: number;
+}
+
+/**
+ * Detects a Sentinel in a busy loop by its CPU usage, and resets its connections.
+ *
+ * The cause is a socket error that Sentinel never reads, so its event loop spins and uses a whole core. While a pod is
+ * down, connection attempts to its Service get an ICMP error, which Linux queues on the socket. If the pod returns
+ * before the attempt times out, the socket connects but keeps reporting that error. This was seen after most pod
+ * replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
+ *
+ * A reset takes about 100 ms, far less than down-after. The sampling interval doubles after each reset, in case the
+ * Sentinel is busy for another reason. One busy sample is ignored, because a starting Sentinel is briefly busy too.
+ *
+ * | CPU usage | Action |
+ * |---|---|
+ * | Below 25% | Sample again in 1 s, or in 8 s once no server's pod has been missing for 20 samples |
+ * | At least 25% in one sample | Wait for the next sample |
+ * | At least 25% in consecutive samples | Reconnect the Sentinel, and double the sampling interval, up to 8 s |
+ */
+export function decideBusyLoop(observed: ObservedState, before: BusyLoopMemory): Step<BusyLoopMemory> {
+  const { sentinelCpu: cpu, plan, agents } = observed;
+  const isPodMissing = agents.size + Number(plan.hasServer) < plan.servers.length;
+  const memory = isPodMissing ? { ...before, normalSamples: 0 } : before;
+  const { normalSamples = 0 } = memory;
+  const needs = { cpu: normalSamples < CALM_SAMPLES ? memory.everyMs : MAX_SAMPLE_INTERVAL_MS };
+  if (!plan.hasSentinel || observed.sentinel.state !== 'running') return idle(memory, 'no Sentinel is running');
+  if (!cpu || cpu.at <= memory.seenAt) return idle(memory, 'no new CPU sample', needs);
+  if (cpu.percent < BUSY_LOOP_CPU_PERCENT) {
+    const calm = { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at, normalSamples: normalSamples + 1 };
+    return idle(calm, 'CPU usage is normal', needs);
+  }
+  if (!memory.isBusy) {
+    const suspected = { everyMs: memory.everyMs, isBusy: true, seenAt: cpu.at };
+    return idle(suspected, 'CPU usage is high; the Sentinel may be in a busy loop', needs);
+  }
+  const everyMs = Math.min(MAX_SAMPLE_INTERVAL_MS, memory.everyMs * 2);
+  return {
+    memory: { everyMs, seenAt: cpu.at, isBusy: true },
+    orders: [{ do: 'reconnect-sentinel' }],
+    needs: { cpu: everyMs },
+    why: 'the Sentinel is in a busy loop',
+    log: [event('sentinel-reconnects', { reason: 'busy-loop', cpuPercent: Math.round(cpu.percent) })],
+  };
+}
+
+export const CPU_SAMPLE_INTERVAL_MS = 1000;

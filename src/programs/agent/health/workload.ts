@@ -1,0 +1,200 @@
+import { MARK_KEY } from '../../../contract/agent-keys.js';
+import type { ChangedUser, RuntimeChanges, WriteRefusal } from '../../../contract/conditions.js';
+import { ratesOf, type Workload, type WorkloadCounters, type WorkloadStatus } from '../../../contract/workload.js';
+import { clientsIn, connectionsByHost } from '../../../redis/client-list.js';
+import { parseInfo } from '../../../redis/info.js';
+import { USER_PREFIX } from '../../../redis/internal-users.js';
+import { describe, type Failure, isList } from '../../../redis/outcome.js';
+import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
+import type { AgentContext } from '../agent-context.js';
+import { readRuntimeChanges } from '../config/runtime-changes.js';
+import { listedUsers } from '../credentials/accounts.js';
+import { Link } from '../engine/link.js';
+import { type ServerConnections, serverLink } from '../engine/transport.js';
+import { Periodic } from '../loop/drive/periodic.js';
+import { errorEvent } from '../state/events.js';
+import type { EngineProcess } from '../state/observed-state.js';
+
+/** The interval between readings while no client requests the status or the metrics. */
+const READING_INTERVAL_MS = 60_000;
+/** Rates are computed over at most this time, and an older reading is not reported. */
+const MAX_READING_AGE_MS = READING_INTERVAL_MS + 10_000;
+/** The minimum interval between two readings that are kept as the baseline for rates. */
+const BASELINE_INTERVAL_MS = 5000;
+/** The minimum interval between two refreshes, which limits the load that HTTP requests can put on the server. */
+const REFRESH_INTERVAL_MS = 500;
+/** How long the master may take to accept the test write. */
+export const TEST_WRITE_TIMEOUT_MS = 1500;
+
+/**
+ * A write that changes nothing, because the key exists only inside the agent's own transactions. It is neither
+ * replicated nor appended to a file, but the server refuses or pauses it like any other write.
+ */
+const TEST_WRITE = ['SET', MARK_KEY, '', 'XX'];
+
+/** The recent readings of one server's workload. */
+export class WorkloadHistory {
+  private baselines: { readonly at: number; readonly counters: WorkloadCounters }[] = [];
+  private latest?: { readonly at: number; readonly workload: Workload };
+  private readonly increasedAt = new Map<keyof WorkloadCounters, number>();
+
+  /** Adds a reading. The first reading does not count as an increase, because the time of that increase is unknown. */
+  add(workload: Workload, at: number): void {
+    const { counters } = workload;
+    const before = this.latest?.workload.counters;
+    const hasRestarted = before !== undefined && counters.commands < before.commands;
+    for (const name of Object.keys(counters) as (keyof WorkloadCounters)[]) {
+      if (before && counters[name] > (hasRestarted ? 0 : before[name])) this.increasedAt.set(name, at);
+    }
+    this.latest = { at, workload };
+    this.baselines = hasRestarted ? [] : this.baselines.filter((one) => at - one.at < MAX_READING_AGE_MS);
+    if (at - (this.baselines.at(-1)?.at ?? -Infinity) >= BASELINE_INTERVAL_MS) this.baselines.push({ at, counters });
+  }
+
+  /** Returns the latest reading, or undefined if there is no recent one. */
+  status(now: number): WorkloadStatus | undefined {
+    if (!this.latest || now - this.latest.at > MAX_READING_AGE_MS) return undefined;
+    const { at, workload } = this.latest;
+    const baseline = this.baselines.findLast((one) => at - one.at >= BASELINE_INTERVAL_MS) ?? this.baselines[0];
+    const hasRates = baseline !== undefined && baseline.at < at;
+    return {
+      ...workload,
+      rates: hasRates ? ratesOf(baseline.counters, workload.counters, (at - baseline.at) / 1000) : undefined,
+      secondsSince: Object.fromEntries([...this.increasedAt].map(([name, then]) => [name, (now - then) / 1000])),
+    };
+  }
+}
+
+/**
+ * Reads the workload of the pod's server, and tests whether a master accepts a write. Only reports use the results.
+ * Most of the work is done on request, so that an idle agent stays idle.
+ */
+export class WorkloadMonitor {
+  readonly history = new WorkloadHistory();
+  /** Why the last test write failed. Undefined if it succeeded or was skipped. */
+  refusal?: WriteRefusal;
+  changedUsers: readonly ChangedUser[] = [];
+  runtimeChanges?: RuntimeChanges;
+  /** The ID of the server process at the last tick. */
+  private run?: string;
+  /** The permissions of each user in the first reading. The server rewrites rules, so they differ from the template. */
+  private readonly firstPermissions = new Map<string, string>();
+  private readonly readings = new Periodic(READING_INTERVAL_MS);
+  private refreshing?: Promise<unknown>;
+  private refreshedAt = -Infinity;
+
+  /** @param shouldAcceptWrites whether the server is a master whose writes the agent has not paused */
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+    private readonly server: EngineProcess,
+    private readonly shouldAcceptWrites: () => boolean,
+  ) {}
+
+  /** Takes a reading if one is due, and returns the time of the next one. */
+  tick(now: number): number {
+    // A new connection wakes the agent, so no timer is needed until then.
+    if (!this.link) return Infinity;
+    // The first reading of a process is the baseline for runtime changes, so it must precede the applications.
+    if (this.run !== this.server.run) this.readings.makeDue();
+    this.run = this.server.run;
+    if (this.readings.startIfDue(now)) void this.read();
+    return this.readings.due;
+  }
+
+  /** Takes a reading and repeats the test write. Concurrent calls share the work. */
+  refresh(): Promise<unknown> | undefined {
+    const now = this.context.clock.realNow();
+    if (this.refreshing || now - this.refreshedAt < REFRESH_INTERVAL_MS) return this.refreshing;
+    this.refreshedAt = now;
+    this.refreshing = Promise.all([this.read(), this.testWrite()]).finally(() => {
+      this.refreshing = undefined;
+    });
+    return this.refreshing;
+  }
+
+  /** The agent's open connection, which also works if the server accepts no new ones. */
+  private get link(): Link | undefined {
+    const link = this.servers.link(this.context.plan.me);
+    return link?.connectedSince === undefined ? undefined : link;
+  }
+
+  private async read(): Promise<void> {
+    const outcome = this.link && (await this.link.request(['INFO', ...WORKLOAD_SECTIONS], TEST_WRITE_TIMEOUT_MS));
+    if (outcome?.kind !== 'reply') return;
+    const workload = workloadIn(parseInfo(String(outcome.reply)));
+    if (workload.maxClients > 0) this.history.add(workload, this.context.clock.now());
+    await Promise.all([this.readUsers(), this.readChanges()]);
+  }
+
+  private async readChanges(): Promise<void> {
+    const { link, server, context } = this;
+    if (!link || server.run === undefined) return;
+    try {
+      this.runtimeChanges = await readRuntimeChanges(link, context.settings.runDir, server.run);
+    } catch (error) {
+      context.log(errorEvent(`volume: ${(error as Error).message}`));
+    }
+  }
+
+  private async readUsers(): Promise<void> {
+    const { settings, userPasswords } = this.context;
+    const outcome = settings.users && this.link && (await this.link.request(['ACL', 'LIST'], TEST_WRITE_TIMEOUT_MS));
+    if (outcome?.kind !== 'reply' || !isList(outcome.reply)) return;
+    const users = outcome.reply.map((line) => String(line).split(' '));
+    // A migration from this topology revokes the write permissions. The advice to undo the change would lift that fence.
+    const isMigrating = users.some(([, user]) => user?.startsWith(USER_PREFIX));
+    this.changedUsers = (isMigrating ? [] : listedUsers(settings)).flatMap((name) => {
+      const rules = users.find(([, user]) => user === name)?.slice(2);
+      const change = this.changeOf(name, rules, userPasswords?.hashesOf(name) ?? []);
+      return change ? { name, change } : [];
+    });
+  }
+
+  private changeOf(
+    name: string,
+    rules: string[] | undefined,
+    hashes: readonly string[],
+  ): ChangedUser['change'] | undefined {
+    if (!rules) return 'was deleted';
+    const permissions = rules.filter((rule) => !/^(on$|off$|#)/.test(rule)).join(' ');
+    if (!this.firstPermissions.has(name)) this.firstPermissions.set(name, permissions);
+    // The agent itself disables a user whose Secret has no valid password.
+    if (hashes.length === 0) return undefined;
+    if (rules.includes('off')) return 'is disabled';
+    if (!hashes.some((hash) => rules.includes(`#${hash}`))) return 'has another password';
+    return permissions === this.firstPermissions.get(name) ? undefined : 'has other permissions';
+  }
+
+  private async testWrite(): Promise<void> {
+    if (!this.shouldAcceptWrites()) {
+      this.refusal = undefined;
+      return;
+    }
+    const link = new Link(serverLink(this.context, this.context.settings.local, 'test-write'));
+    const outcome = await link.request(TEST_WRITE, TEST_WRITE_TIMEOUT_MS);
+    link.abort();
+    // A switchover that began in the meantime explains a failure.
+    this.refusal = outcome.kind === 'reply' || !this.shouldAcceptWrites() ? undefined : await this.explain(outcome);
+  }
+
+  private async explain(failure: Failure): Promise<WriteRefusal> {
+    if (failure.kind === 'silent') {
+      return { reason: 'NoReply', message: 'there was no reply in time. A slow command or CLIENT PAUSE blocks it.' };
+    }
+    const message = describe(failure);
+    const { clients = 0, maxClients = Infinity } = this.history.status(this.context.clock.now()) ?? {};
+    // With TLS, a full server closes a new connection before it can send the error.
+    if (message.includes('max number of clients') || clients >= maxClients) {
+      return this.refusal?.reason === 'MaxClients' ? this.refusal : this.findBusiestHost();
+    }
+    return { reason: /^[A-Z]+(?= )/.exec(message)?.[0] ?? 'NoConnection', message };
+  }
+
+  /** `cdkrs diagnose` cannot connect to a full server, so the agent lists the clients. */
+  private async findBusiestHost(): Promise<WriteRefusal> {
+    const outcome = this.link && (await this.link.request(['CLIENT', 'LIST'], TEST_WRITE_TIMEOUT_MS));
+    const [first] = outcome?.kind === 'reply' ? connectionsByHost(clientsIn(String(outcome.reply))) : [];
+    return { reason: 'MaxClients', message: first ? `${first.connections} of them come from ${first.host}.` : '' };
+  }
+}

@@ -1,0 +1,234 @@
+import { decideClientRedirect } from '../../clients/decide/client-redirect.js';
+import { decideFailover } from '../../election/decide/failover.js';
+import { logFailoverReadiness } from '../../election/decide/failover-readiness.js';
+import { decideForcedPromotion } from '../../election/decide/forced-promotion.js';
+import { decideMember, type MemberInput, memberOf } from '../../election/decide/member.js';
+import { decideSlowMaster } from '../../election/decide/slow-master.js';
+import { decideSuspicion } from '../../election/decide/suspicion.js';
+import { decideSwitchover, pausesWrites, triggerOf } from '../../election/decide/switchover.js';
+import {
+  AWAITS_MASTER,
+  awaitsFirstSync,
+  decideRestart,
+  decideStart,
+  hasOverwrittenFile,
+} from '../../engine/decide/start.js';
+import { decideFence } from '../../fencing/decide/fence.js';
+import { decideLease, decideNodeLoss, isNodeLost } from '../../fencing/decide/lease.js';
+import { decidePause, type PauseReason, withPauseResult } from '../../fencing/decide/pause.js';
+import { decideClockStep } from '../../health/decide/clock-step.js';
+import { decideDiskProbe } from '../../health/decide/disk-health.js';
+import { decideBusyLoop, decideHang } from '../../health/decide/hang.js';
+import { decideIncarnationId } from '../../receiving/decide/incarnation-id.js';
+import { decideReceiving, isPhaseUndecided, withPromotedSentinel } from '../../receiving/decide/receiving.js';
+import { holdStart } from '../../receiving/decide/writer.js';
+import { decideFlowControl } from '../../replication/decide/flow-control.js';
+import { measureLag } from '../../replication/decide/lag.js';
+import { decideMaintenance } from '../../replication/decide/maintenance.js';
+import { replicationHints } from '../../replication/decide/replication-hints.js';
+import { decideSyncBackoff } from '../../replication/decide/sync-backoff.js';
+import { announceSentinelPromotion, decideAnnouncement } from '../../sentinel/decide/announcement.js';
+import { decideDownAfter } from '../../sentinel/decide/down-after.js';
+import { decideSentinel } from '../../sentinel/decide/sentinel.js';
+import { decideStuckFailover } from '../../sentinel/decide/stuck-failover.js';
+import type { Memory } from '../../state/memory.js';
+import type { ObservedState } from '../../state/observed-state.js';
+import { idle } from '../../state/orders.js';
+import { isWritable } from '../../state/reports.js';
+import { type Decision, Round } from '../../state/round.js';
+import { runningInfo } from '../../state/views.js';
+
+/** The memory for the next round. Each decision replaces its own part. */
+type NextMemory = { -readonly [Key in keyof Memory]: Memory[Key] };
+
+/**
+ * Runs each of the agent's decision functions once, and returns their combined orders and the state to pass to the next
+ * call. It uses no I/O, clock or randomness, so the same arguments always produce the same orders.
+ */
+export function decide(observed: ObservedState, before: Memory): Decision {
+  const round = new Round(before.numbers);
+  const memory: NextMemory = { ...before };
+  memory.receiving = decideReceiving(observed, memory.receiving, memory.member.report, round);
+  const isUndecided = isPhaseUndecided(observed);
+  if (!isUndecided) {
+    if (observed.plan.hasServer) {
+      superviseReplication(observed, memory, round);
+      judgeHealth(observed, memory, round);
+      runProtocol(observed, memory, round);
+      superviseServer(observed, memory, round);
+    }
+    superviseSentinel(observed, memory, round);
+  }
+  memory.clockStep = round.add('clock-step', decideClockStep(observed, memory.clockStep));
+  const reason = isUndecided ? round.reasonOf('phase') : waitingReason(observed, memory, round);
+  memory.waiting = round.logWaiting(observed.now, memory.waiting, reason);
+  memory.numbers = round.numbers;
+  return round.finish(memory);
+}
+
+function superviseReplication(observed: ObservedState, memory: NextMemory, round: Round): void {
+  const { throttled: wasThrottled = false } = memory.saved;
+  memory.lag = round.add('lag', measureLag(observed, memory.lag, wasThrottled));
+  memory.throttle = round.add('flow-control', decideFlowControl(observed, memory.throttle, memory.lag));
+  const throttled = memory.throttle !== undefined;
+  if (throttled !== wasThrottled && runningInfo(observed)) memory.saved = { ...memory.saved, throttled };
+  const readiness = logFailoverReadiness(observed, memory.failoverReadiness, memory.lag);
+  memory.failoverReadiness = round.add('failover-readiness', readiness);
+}
+
+/** Runs the decisions that notice a disk, a master or a sync that works too badly. */
+function judgeHealth(observed: ObservedState, memory: NextMemory, round: Round): void {
+  const { report: own } = memory.member;
+  memory.disk = round.add('disk', decideDiskProbe(observed, memory.disk, round.nextNumber));
+  memory.slowMaster = round.add('slow-master', decideSlowMaster(observed, memory.slowMaster, own));
+  memory.suspicion = round.add('suspicion', decideSuspicion(observed, memory.suspicion, own));
+  memory.syncBackoff = round.add('sync-backoff', decideSyncBackoff(observed, memory.syncBackoff, own));
+}
+
+function healthOf({ disk, suspicion, slowMaster }: Memory): MemberInput['health'] {
+  return {
+    disk: disk.health,
+    suspectedEpoch: suspicion.suspectsMaster && suspicion.epoch,
+    hasLeftSlowDisk: slowMaster.askedAt !== undefined || undefined,
+  };
+}
+
+/** Runs the decisions that determine which server is master. */
+function runProtocol(observed: ObservedState, memory: NextMemory, round: Round): void {
+  const { nextNumber } = round;
+  const { report: own } = memory.member;
+  memory.pause = withPauseResult(observed, memory.pause);
+  const { pausedAt } = memory.pause;
+  memory.nodeLoss = round.add('node-loss', decideNodeLoss(observed, memory.nodeLoss, nextNumber));
+  const hasVotes = memory.failover.attempt?.votes?.outcome === 'won';
+  const progress = {
+    own,
+    isFenced: memory.saved.fenced,
+    hasVotes,
+    cannotSync: memory.syncBackoff.delayMs !== undefined,
+    fasterReplicas: memory.slowMaster.successors,
+    lag: memory.lag,
+    pausedAt,
+  };
+  memory.switchover = round.add('switchover', decideSwitchover(observed, memory.switchover, progress));
+
+  let member = memberOf(observed, memory.member);
+  if (member && own) {
+    const input = {
+      member,
+      own,
+      switchover: triggerOf(memory.switchover, own),
+      isNodeLost: isNodeLost(memory.nodeLoss),
+    };
+    const { failover, ballot, choice } = round.add('failover', decideFailover(observed, memory.failover, input, round));
+    memory.failover = failover;
+    if (ballot || choice) member = { ...member, ballot: ballot ?? member.ballot, choice };
+  }
+  const isExiting = memory.switchover.stopping !== undefined;
+  const isStopping = observed.stopRequestedAt !== undefined || isExiting;
+  const isUnloaded = awaitsFirstSync(observed, memory.saved.restart);
+  const hasLostFile = hasOverwrittenFile(observed, memory.saved.restart);
+  const replication = replicationHints(observed, memory.lag, own, isExiting);
+  const isSyncHeld = memory.syncBackoff.heldUntil !== undefined;
+  memory.member = decideMember(
+    observed,
+    memory.member,
+    member,
+    { pausedAt, isStopping, isExiting, isUnloaded, hasLostFile, replication, isSyncHeld, health: healthOf(memory) },
+    round,
+  );
+  memory.start = round.add('start', holdStart(observed, memory.start) ?? decideStart(observed, memory.start, member));
+  const { report } = memory.member;
+  if (!report) return;
+  round.add('forced-promotion', decideForcedPromotion(observed, report));
+  memory.announcement = round.add('announcement', decideAnnouncement(observed, memory.announcement, report));
+  const promotion = announceSentinelPromotion(observed, memory.sentinelPromotion, report, nextNumber);
+  memory.sentinelPromotion = round.add('sentinel-promotion', promotion);
+}
+
+function superviseServer(observed: ObservedState, memory: NextMemory, round: Round): void {
+  const { nextNumber } = round;
+  const { report, isDeposed } = memory.member;
+  if (round.hasOrdered('start-server')) {
+    const { substitute } = memory.start;
+    memory.saved = { ...memory.saved, seenAsMaster: false, fenced: false, restart: substitute && { substitute } };
+  }
+  const isMoving = isDeposed === true || pausesWrites(memory.switchover);
+  const fencing = { fence: memory.fence, saved: memory.saved };
+  Object.assign(memory, round.add('fence', decideFence(observed, fencing, !isMoving, memory.throttle?.pausesWrites)));
+  const mayWrite = !isMoving && !memory.saved.fenced;
+  const { lease, mustFence } = round.add(
+    'lease',
+    decideLease(observed, memory.lease, memory.fence, mayWrite, nextNumber),
+  );
+  memory.lease = lease;
+  if (mustFence) memory.saved = { ...memory.saved, fenced: true };
+  memory.pause = round.add('pause', decidePause(observed, memory.pause, pauseReason(memory), nextNumber));
+  const paused = memory.pause.mayBePaused;
+  if (paused !== memory.saved.paused) memory.saved = { ...memory.saved, paused };
+
+  const writableEpoch = report?.isLeading && !paused ? report.term.epoch : undefined;
+  const maintained = { maintenance: memory.maintenance, saved: memory.saved };
+  const isBehind = report?.replication?.unpromotable.includes(report.ordinal);
+  Object.assign(memory, round.add('maintenance', decideMaintenance(observed, maintained, writableEpoch, isBehind)));
+  const restart = round.add('restart', decideRestart(observed, memory.saved.restart));
+  if (restart !== memory.saved.restart) memory.saved = { ...memory.saved, restart };
+  const state = {
+    own: report,
+    isUnloaded: awaitsFirstSync(observed, restart),
+    hasLostFile: hasOverwrittenFile(observed, restart),
+    isStopping: memory.switchover.stopping !== undefined,
+  };
+  memory.hang = round.add('hang', decideHang(observed, memory.hang, memory.saved.seenAsMaster, state));
+  if (round.hasOrdered('save-incarnation')) return;
+  memory.incarnationId = round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));
+}
+
+function pauseReason({ switchover, member, saved, throttle }: Memory): PauseReason | undefined {
+  if (pausesWrites(switchover)) return 'switchover';
+  if (member.isDeposed) return 'deposed';
+  if (saved.fenced) return 'fenced';
+  return throttle?.pausesWrites ? 'throttled' : undefined;
+}
+
+function superviseSentinel(observed: ObservedState, memory: NextMemory, round: Round): void {
+  if (!isWritable(observed)) {
+    const step = idle(undefined, 'no Sentinel runs while the topology is read-only');
+    round.add('sentinel', observed.sentinel.state === 'running' ? { ...step, orders: [{ do: 'end-sentinel' }] } : step);
+    return;
+  }
+  memory.clientRedirect = round.add('client-redirect', decideClientRedirect(observed, memory.clientRedirect));
+  const watched = { sentinel: memory.sentinel, saved: memory.saved };
+  const step =
+    memory.clientRedirect.isSentinelStopped && observed.sentinel.state === 'waiting'
+      ? idle(watched, 'the local Sentinel stays stopped, because the other side of the partition may have a master')
+      : decideSentinel(withPromotedSentinel(observed), watched);
+  Object.assign(memory, round.add('sentinel', step));
+  const { patient: isPatient, seenAsMaster: isMaster } = memory.saved;
+  const state = { own: memory.member.report, isPatient, isMaster, isNodeLost: isNodeLost(memory.nodeLoss) };
+  memory.downAfter = round.add('down-after', decideDownAfter(observed, memory.downAfter, state));
+  memory.sentinelElectedAt = round.add(
+    'stuck-failover',
+    decideStuckFailover(observed, memory.sentinelElectedAt, state.own),
+  );
+  memory.busyLoop = round.add('busy-loop', decideBusyLoop(observed, memory.busyLoop));
+}
+
+function waitingReason(observed: ObservedState, memory: Memory, round: Round): string | undefined {
+  if (!observed.plan.hasServer) {
+    const isWaiting = observed.sentinel.state === 'waiting' && memory.sentinel.startedAt === undefined;
+    return isWaiting && isWritable(observed) ? round.reasonOf('sentinel') : undefined;
+  }
+  const isStopped = observed.server.state === 'waiting' && memory.start.startedAt === undefined;
+  if (isStopped && round.reasonOf('start') !== AWAITS_MASTER) return round.reasonOf('start');
+  if (!isStopped && !awaitsElection(memory)) return undefined;
+  return round.reasonOf('recovery') ?? round.reasonOf('failover');
+}
+
+/** Whether the topology has no master, as far as this agent can see, and an election is needed or running. */
+export function awaitsElection({ failover, switchover }: Memory): boolean {
+  return !switchover.current && (failover.sealedSince !== undefined || failover.attempt !== undefined);
+}
+
+export { newMemory } from '../../state/memory.js';
+export type { Decision } from '../../state/round.js';

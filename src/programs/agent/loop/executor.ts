@@ -1,0 +1,348 @@
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { RELAY_MASTER_PORT } from '../../../contract/ports.js';
+import { blockedSentinels } from '../../../redis/client-list.js';
+import { isList, type Outcome } from '../../../redis/outcome.js';
+import { reportedAddress } from '../../../redis/sentinel.js';
+import { drainRelay } from '../../runtime/drain-relay.js';
+import type { AgentContext } from '../agent-context.js';
+import { remove, writePrivate } from '../common/files.js';
+import { loginOf } from '../credentials/accounts.js';
+import type { RoleChanger } from '../election/role-changer.js';
+import type { Engines } from '../engine/engines.js';
+import type { RestartSnapshot } from '../engine/lifecycle.js';
+import { Link } from '../engine/link.js';
+import { type SentinelConnections, type ServerConnections, serverLink } from '../engine/transport.js';
+import { Lease } from '../fencing/lease.js';
+import { errorEvent } from '../state/events.js';
+import type { MemberAddress, OrderResult } from '../state/observed-state.js';
+import type { Order, VolumeFact } from '../state/orders.js';
+import type { DataGuard } from '../storage/data-guard.js';
+import { DiskProbe } from '../storage/disk-probe.js';
+import { flushIncrements } from '../storage/flush-increments.js';
+import { keepDump } from '../storage/kept-copies.js';
+import { type Mark, markCommands } from '../storage/marks.js';
+import type { VolumeFacts } from '../storage/volume-writes.js';
+import type { HostOrder, OrderResults } from './drive/driver.js';
+import type { MutableSentinelState } from './drive/transport.js';
+
+const ENABLE_AOF = ['CONFIG', 'SET', 'appendonly', 'yes'];
+
+/**
+ * Performs the actions (orders) that the decision functions return, each with a timeout. If an order has a `number` (an
+ * ID), its result is stored under that number for the decision functions to read.
+ */
+export class Executor {
+  /**
+   * The connection on which the agent writes the master's epoch and offset into the AOF. It is used for nothing else,
+   * because these writes block while writes are paused, and would hold up any command behind them.
+   */
+  private readonly markLink: Link;
+  private readonly lease: Lease;
+  private readonly diskProbe: DiskProbe;
+  /**
+   * The queue of writes to the volume. They run in sequence, so that flags such as `incomplete` are on disk before a
+   * server starts.
+   */
+  private writeQueue: Promise<unknown> = Promise.resolve();
+  private flushing?: Promise<void>;
+  private readonly unwritten = new Set<VolumeFact>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+    private readonly sentinels: SentinelOrders,
+    private readonly engines: Engines,
+    private readonly facts: VolumeFacts,
+    private readonly results: OrderResults,
+    private readonly roles: RoleChanger,
+    /** Reads the data files again. */
+    private readonly readData: () => Promise<void>,
+    /** Makes the agent poll a server again at once. */
+    private readonly expire: (server: MemberAddress) => void,
+    private readonly snapshot: Pick<RestartSnapshot, 'request'>,
+    private readonly guard: Pick<DataGuard, 'beforeStart' | 'beforeDiscard'>,
+  ) {
+    this.lease = new Lease(context, results);
+    this.diskProbe = new DiskProbe(context.settings.dataDir);
+    this.markLink = new Link(serverLink(context, context.settings.local, 'mark'));
+  }
+
+  execute(order: HostOrder): void {
+    (this.byKind[order.do] as (order: Order) => void)(order);
+  }
+
+  private readonly byKind: { readonly [Kind in HostOrder['do']]: (order: Extract<Order, { do: Kind }>) => void } = {
+    'start-server': (order) => this.enqueueWrite(order.do, () => this.startServer(order)),
+    'start-sentinel': (order) => this.enqueueWrite(order.do, () => this.engines.startSentinel(order)),
+    'end-server': (order) => this.attempt(order.do, () => this.engines.killServer()),
+    'end-sentinel': (order) => this.attempt(order.do, () => this.engines.killSentinel()),
+    'set-fact': ({ fact, holds }) => this.enqueueWrite(`set-fact ${fact}`, () => this.setFact(fact, holds)),
+    'forget-promote': (order) => this.attempt(order.do, () => remove(join(this.context.settings.runDir, 'promote'))),
+    'release-hook': (order) => {
+      this.enqueueWrite('request-snapshot', () => this.snapshot.request(order.whyNoSnapshot));
+      this.enqueueWrite(order.do, async () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), ''));
+    },
+    // The queue delays this order until the volume records that the old AOF is outdated.
+    'enable-aof': (order) => this.enqueueWrite(order.do, async () => this.sendToLocal(ENABLE_AOF)),
+    'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
+    'set-role': (order) => this.roles.setRole(order, (result) => this.finish(order.number, result)),
+    'set-feeder': (order) => this.roles.setFeeder(order, (result) => this.finish(order.number, result)),
+    'read-position': ({ number }) =>
+      void this.writeQueue.then(this.readData).then(
+        () => this.results.set(number, 'done'),
+        () => this.results.set(number, 'failed'),
+      ),
+    'keep-dump': ({ file, number }) => this.enqueueWrite('keep-dump', () => this.keepDump(file, number)),
+    'drop-clients': () => this.sendToLocal(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
+    pause: (order) => this.pause(order),
+    'hold-lease': (order) => this.lease.hold(order),
+    'end-lease': ({ mayWrite }) => this.lease.end(mayWrite),
+    probe: ({ machine, number }) => this.probe(machine, number),
+    'probe-disk': ({ number }) => void this.diskProbe.run().then((result) => this.results.set(number, result)),
+    'flush-aof': () => this.flushAof(),
+    'free-sentinels': () => this.closeBlockedSentinels(),
+    unpause: ({ number }) => this.sendToLocal(['CLIENT', 'UNPAUSE'], number),
+    mark: (order) => this.mark(order),
+    'ask-votes': ({ epoch, number }) => this.sentinels.requestVotes(epoch, number),
+    'ask-given-votes': ({ number }) => this.sentinels.readVotes(number),
+    announce: ({ master, epoch }) => this.sentinels.announce(master, epoch),
+    'set-down-after': ({ ms }) => this.sentinels.setDownAfter(ms),
+    'reconnect-sentinel': () => this.sentinels.reconnect(),
+  };
+
+  /** Starts the server. Throws instead if an earlier write of a flag file, such as `incomplete`, has failed. */
+  private async startServer(order: Extract<Order, { do: 'start-server' }>): Promise<void> {
+    if (this.unwritten.size > 0)
+      throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
+    await this.guard.beforeStart();
+    await this.engines.startServer(order);
+  }
+
+  private async setFact(fact: VolumeFact, holds: boolean): Promise<void> {
+    if (fact === 'incomplete' && holds) await this.guard.beforeDiscard();
+    // `had-data` belongs to the Sentinel, so it does not block the server's start.
+    if (fact !== 'had-data') this.unwritten.add(fact);
+    await this.facts.write(fact, holds);
+    this.unwritten.delete(fact);
+  }
+
+  private async keepDump(file: string, number: number): Promise<void> {
+    try {
+      await keepDump(this.context.settings.dataDir, file);
+      this.results.set(number, 'done');
+    } catch (error) {
+      this.results.set(number, 'failed');
+      throw error;
+    }
+  }
+
+  /** Runs at most one flush at a time, and outside the queue, so that a slow one does not delay an election. */
+  private flushAof(): void {
+    this.flushing ??= flushIncrements(this.context.settings.dataDir)
+      .catch((error: Error) => this.failed('flush-aof', error))
+      .finally(() => {
+        this.flushing = undefined;
+      });
+  }
+
+  private sendToLocal(command: readonly string[], number?: number): void {
+    const link = this.servers.link(this.context.plan.me);
+    void link?.request(command).then((outcome) => this.finish(number, resultOf(outcome)));
+  }
+
+  /**
+   * Pauses writes on the local server, for a switchover or to fence an isolated master. In the durable profile, a
+   * switchover first waits for the gateway to send its pending replies. Fencing never waits.
+   */
+  private pause({ ms, drains, number }: Extract<Order, { do: 'pause' }>): void {
+    const { local, gatewayPort } = this.context.settings;
+    const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);
+    if (gatewayPort === undefined || !drains) pause();
+    else void drainRelay({ host: local, port: gatewayPort }).then(pause);
+  }
+
+  private finish(number: number | undefined, result: OrderResult): void {
+    this.expire(this.context.plan.me);
+    this.results.set(number, result);
+    this.context.changed();
+  }
+
+  private probe(machine: MemberAddress, number: number): void {
+    const { endpointOf, settings } = this.context;
+    const { host } = endpointOf(machine, settings.sentinelPort);
+    probe(host, settings.sentinelPort, (result) => this.results.set(number, result));
+  }
+
+  private async closeBlockedSentinels(): Promise<void> {
+    const link = this.servers.link(this.context.plan.me);
+    const clients = await link?.replyTo(['CLIENT', 'LIST', 'TYPE', 'normal']);
+    for (const id of blockedSentinels(String(clients ?? ''))) void link?.request(['CLIENT', 'KILL', 'ID', id]);
+  }
+
+  private async mark(mark: Mark): Promise<void> {
+    // A mark must not be written twice, so it is never retried. The PING detects a connection that has just been closed.
+    await this.markLink.request(['PING']);
+    await this.markLink.runAll(markCommands(mark));
+  }
+
+  /** Runs a job after all earlier jobs that write to the volume. */
+  enqueueWrite(what: string, job: () => Promise<unknown>): void {
+    this.writeQueue = this.writeQueue.then(job).catch((error: Error) => this.failed(what, error));
+  }
+
+  /** Runs a synchronous job at once, and logs its error. */
+  private attempt(what: string, job: () => void): void {
+    try {
+      job();
+    } catch (error) {
+      this.failed(what, error as Error);
+    }
+  }
+
+  private failed(what: string, error: Error): void {
+    this.context.log(errorEvent(`volume: ${what}: ${error.message}`));
+  }
+}
+
+/**
+ * Maps a command's outcome to an order's result. `refused` means that the command was certainly not executed. `failed`
+ * means a timeout or a lost connection, so the command may have been executed, or may be executed later.
+ */
+export function resultOf(outcome: Outcome): OrderResult {
+  switch (outcome.kind) {
+    case 'reply':
+      return 'done';
+    case 'refused':
+      return outcome.isNotListening ? 'refused' : 'failed';
+    case 'silent':
+      return 'failed';
+    default:
+      return 'refused';
+  }
+}
+
+/** The timeout of a connection attempt that tests whether a node is up. */
+const PROBE_TIMEOUT_MS = 1000;
+/** The errors with which the node's kernel refuses or resets a connection. They prove that the node is up. */
+const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
+
+/**
+ * Checks whether a node is up by opening a TCP connection, which the node's kernel answers even if its processes are
+ * busy. The callback is not called if the attempt times out. Otherwise it gets:
+ *
+ * - `'done'` if the connection was accepted or rejected (for example with ECONNREFUSED), so the node counts as up. With
+ *   kube-proxy, a Service without endpoints also rejects connections.
+ * - `'refused'` if the attempt never reached the node. Possible causes are a missing route, an unknown name, or EPERM,
+ *   which Cilium's socket load balancer returns for a Service without endpoints.
+ */
+function probe(host: string, port: number, done: (result: OrderResult) => void): void {
+  const socket = connect({ host, port });
+  socket.setTimeout(PROBE_TIMEOUT_MS, () => socket.destroy());
+  socket.once('connect', () => {
+    socket.destroy();
+    done('done');
+  });
+  socket.once('error', ({ code }: NodeJS.ErrnoException) =>
+    done(NODE_ALIVE_ERRORS.includes(code) ? 'done' : 'refused'),
+  );
+}
+
+/** The timeout for commands that make a Sentinel save its configuration file. */
+const ANNOUNCE_TIMEOUT_MS = 2000;
+/** The epoch in a vote request that only reads a Sentinel's last vote. A Sentinel never votes in epoch 0. */
+const NO_EPOCH = 0;
+/** The run ID in a vote request that only reads a Sentinel's last vote. Any value except `*` works. */
+const NO_CANDIDATE = 'none';
+
+/** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
+export class SentinelOrders {
+  constructor(
+    private readonly context: AgentContext,
+    private readonly sentinels: SentinelConnections,
+    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
+    private readonly agentId: string,
+  ) {}
+
+  /**
+   * Asks every Sentinel to vote for this agent as the leader of a failover, and stores the votes in the observed state.
+   */
+  requestVotes(epoch: number, number: number): void {
+    this.askForLeader(epoch, this.agentId, number);
+  }
+
+  readVotes(number: number): void {
+    this.askForLeader(NO_EPOCH, NO_CANDIDATE, number);
+  }
+
+  /**
+   * Announces a master and its epoch to all Sentinels, using the hello message that Sentinels send to each other. Each
+   * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
+   */
+  announce(master: MemberAddress, epoch: number): void {
+    const { plan } = this.context;
+    const nearest = plan.sentinels.indexOf(plan.nearest);
+    for (const [ordinal, address] of plan.sentinels.entries()) {
+      const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
+      void this.sendHello(address, sender, master, epoch);
+    }
+  }
+
+  setDownAfter(ms: number): void {
+    const { settings, plan } = this.context;
+    const command = ['SENTINEL', 'SET', settings.masterName, 'down-after-milliseconds', String(ms)];
+    void this.sentinels.link(plan.nearest)?.request(command);
+  }
+
+  /**
+   * Makes the local Sentinel reconnect by setting its passwords again. Sentinel resets its connections even if the
+   * passwords are unchanged.
+   */
+  reconnect(): void {
+    const { settings, plan, passwords, sentinelPasswords } = this.context;
+    const login = (password?: string) => loginOf(settings, 'sentinel', password).password ?? '';
+    // One command resets the connections to the Sentinels, and the other those to the servers. An empty password means
+    // none.
+    const toSentinels = ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login(sentinelPasswords.used)];
+    const toServers = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', login(passwords.used)];
+    void this.sentinels.link(plan.nearest)?.runAll([toSentinels, toServers]);
+  }
+
+  private askForLeader(epoch: number, id: string, order: number): void {
+    const { settings, plan, changed } = this.context;
+    for (const address of plan.sentinels) {
+      // A Sentinel votes only if the request names the master that it monitors.
+      const view = this.seen.get(address)?.view;
+      const master = view?.monitored ?? view?.master ?? plan.me;
+      const ask = async (port: number): Promise<void> => {
+        const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
+        const reply = await this.sentinels.link(address)?.replyTo(command, ANNOUNCE_TIMEOUT_MS);
+        const [, leader, leaderEpoch] = reply && isList(reply) ? reply : [];
+        // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
+        // relay's port instead of the monitored one.
+        if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
+        const seen = this.seen.get(address);
+        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
+        changed();
+      };
+      void ask(this.sentinels.reportedBy(address).port || settings.redisPort);
+    }
+  }
+
+  /**
+   * Sends a Sentinel hello message to the recipient `to`. The message contains host names if the recipient uses host
+   * names, and IP addresses otherwise. The form matters because the recipient passes these addresses on to clients.
+   */
+  private async sendHello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): Promise<void> {
+    const { settings, plan, memberNames } = this.context;
+    const { masterName, redisPort, sentinelPort, tls } = settings;
+    const link = this.sentinels.link(to);
+    // During a TLS transition, the recipient may have restarted with the other form since this agent last polled it.
+    const reply = tls?.transition && (await link?.replyTo(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]));
+    const reported = reportedAddress(reply ?? null)?.host ?? this.sentinels.reportedBy(to).master;
+    const host = memberNames.like(reported, plan.sentinels[sender] as MemberAddress);
+    const from = [host, sentinelPort, plan.sentinelIds[sender], epoch];
+    const message = [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
+    await link?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
+  }
+}

@@ -1,0 +1,248 @@
+import { describe, expect, it } from 'vitest';
+import { whyNotForce } from '../../../../../../src/programs/agent/election/decide/forced-promotion.js';
+import { selectMaster } from '../../../../../../src/programs/agent/election/decide/selection.js';
+import type { Position } from '../../../../../../src/programs/agent/protocol/position.js';
+import type { AgentReport, ServerInfo } from '../../../../../../src/programs/agent/state/observed-state.js';
+import { ballotOf, fileAt, recordOf, reportOf, streamAt } from '../../../../../support/agent/protocol.js';
+import { type Mute, Scene, type SceneProps } from '../../support/scene.js';
+
+/** An election that server 1 coordinates. Server 0 was the master. */
+interface Election {
+  /** The promised positions, by ordinal. */
+  readonly promised: readonly (Position | undefined)[];
+  readonly afterMs?: number;
+  readonly plan?: SceneProps;
+  /** Changes to the agents' reports. An agent with neither an entry nor a promise is unreachable. */
+  readonly agents?: Record<number, Partial<AgentReport>>;
+  /** The servers' replies to INFO. By default they refuse connections. */
+  readonly servers?: Record<number, Partial<ServerInfo> | Mute>;
+  readonly preferred?: number;
+  readonly isForced?: boolean;
+}
+
+function outcomeOf(strict: boolean, election: Election): string {
+  const { promised, afterMs = 0, plan, agents = {}, servers = {}, preferred, isForced = false } = election;
+  const scene = new Scene({ me: 's1', strict, ...plan }).advance(10);
+  const report = (ordinal: number) => reportOf(ordinal, { ...recordOf(5, 0), promised: ballotOf(6) }, agents[ordinal]);
+  scene.reports.clear();
+  scene.promoteOrdered = isForced;
+  for (const ordinal of [0, 1, 2]) {
+    if (agents[ordinal] && ordinal !== 1) scene.reports.set(ordinal, report(ordinal));
+    scene.says(`s${ordinal}`, servers[ordinal] ?? 'refused');
+  }
+  const since = scene.now;
+  const observed = scene.forget().askAll().advance(afterMs).askAll().observed();
+  const promises = promised.flatMap((position, ordinal) => (position ? [{ ...report(ordinal), position }] : []));
+  const selection = selectMaster(observed, { promises, own: report(1), preferred, since });
+  if ('waitsFor' in selection) return selection.waitsFor;
+  const { choice, isCertain } = selection;
+  return `${choice.isForced ? 'forces' : isCertain ? 'proves' : 'guesses'} ${choice.master}`;
+}
+
+const NONE = undefined;
+const [BEHIND, AHEAD] = [streamAt(5, 10), streamAt(5, 20)];
+const [SHORT_FILE, LONG_FILE] = [fileAt(5, 10), fileAt(5, 20)];
+const MASTER_FILE = fileAt(5, 20, { wasMaster: true });
+const LIVE_MASTER = streamAt(5, 20, { wasMaster: true });
+const WIPED = { epoch: 0, maxEpoch: 5 };
+const NEW = { epoch: 0, maxEpoch: 0 };
+const TORN = { repair: 'torn' } as const;
+const SHORTENED = { repair: 'shortened', mayHaveLostWrites: true } as const;
+const UNREADABLE = { ...WIPED, isUnreadable: true };
+const GAP = { ...UNREADABLE, file: { epoch: 5, offset: 0, bytes: 5, hasGap: true } };
+const LATE = { afterMs: 600_000 };
+
+describe.each([true, false])('with strict: %s, an election', (strict) => {
+  it.each<[string, Election, string]>([
+    ['chooses the highest offset', { promised: [NONE, BEHIND, AHEAD], preferred: 1 }, 'proves 2'],
+    ['breaks a tie by the lowest ordinal', { promised: [NONE, AHEAD, AHEAD] }, 'proves 1'],
+    ["breaks a tie for a switchover's target", { promised: [LIVE_MASTER, AHEAD, AHEAD], preferred: 2 }, 'proves 2'],
+    [
+      'avoids a stopping pod',
+      { promised: [LIVE_MASTER, AHEAD, AHEAD], agents: { 0: { canServe: false } } },
+      'proves 1',
+    ],
+    ["prefers a running replica to the master's file", { promised: [MASTER_FILE, AHEAD, AHEAD] }, 'proves 1'],
+    ["prefers the master's file if it has a later mark", { promised: [MASTER_FILE, BEHIND, BEHIND] }, 'proves 0'],
+    [
+      'never chooses a master that has restarted empty',
+      { promised: [WIPED, BEHIND, BEHIND], preferred: 0 },
+      'proves 1',
+    ],
+    ['starts a new topology on server 0', { promised: [NEW, NEW, NEW] }, 'proves 0'],
+    ['obeys an operator', { promised: [NONE, WIPED, AHEAD], isForced: true }, 'forces 1'],
+    [
+      'skips a file that cannot be loaded',
+      { promised: [MASTER_FILE, BEHIND, BEHIND], agents: { 0: { server: 'incompatible' } } },
+      'proves 1',
+    ],
+    ['waits for the first promise', { promised: [] }, 'waiting for servers 0, 1 and 2'],
+    [
+      'waits for a running server',
+      { promised: [LIVE_MASTER, AHEAD], agents: { 2: {} }, afterMs: 1999 },
+      'waiting for server 2',
+    ],
+    ['waits only 2 s for it', { promised: [LIVE_MASTER, AHEAD], agents: { 2: {} }, afterMs: 2000 }, 'proves 0'],
+    [
+      'waits for the last master after a full outage',
+      { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 29_999 },
+      'server 0, is not back',
+    ],
+    ['abandons that master after 30 s', { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 30_000 }, 'proves 2'],
+    ['chooses that master as soon as it is back', { promised: [MASTER_FILE, LONG_FILE] }, 'proves 0'],
+    ['never starts empty by default', { promised: [WIPED, WIPED, WIPED], ...LATE }, 'no reachable server'],
+    [
+      'chooses the master if a power failure has torn every file',
+      { promised: [MASTER_FILE, SHORT_FILE, LONG_FILE].map((position) => ({ ...position, ...TORN })) },
+      'proves 0',
+    ],
+    [
+      "does not take a replica's file for longer than that of an intact master",
+      {
+        promised: [
+          { ...SHORT_FILE, wasMaster: true },
+          { ...SHORT_FILE, ...SHORTENED },
+          { ...SHORT_FILE, file: { epoch: 5, offset: 10, bytes: 9 } },
+        ],
+      },
+      strict ? 'proves 0' : 'guesses 2',
+    ],
+    [
+      'chooses the longest file if every file was shortened',
+      {
+        promised: [{ ...SHORT_FILE, wasMaster: true }, SHORT_FILE, LONG_FILE].map((one) => ({ ...one, ...SHORTENED })),
+      },
+      'proves 2',
+    ],
+    [
+      'chooses the only readable file if no damaged file ends later',
+      { promised: [{ ...LONG_FILE, ...UNREADABLE }, { ...SHORT_FILE, ...UNREADABLE }, LONG_FILE] },
+      'proves 2',
+    ],
+    [
+      'waits if the damaged files end later than the only readable one',
+      {
+        promised: [{ ...LONG_FILE, ...UNREADABLE, ...SHORTENED }, { ...LONG_FILE, ...UNREADABLE }, SHORT_FILE],
+        ...LATE,
+      },
+      'the data files of servers 0 and 1 cannot be read',
+    ],
+    [
+      'does not take unreadable files for empty ones, even if it may start empty',
+      { promised: [WIPED, WIPED, UNREADABLE], plan: { whenEmpty: 'start' }, ...LATE },
+      'the data files of server 2 cannot be read',
+    ],
+  ])('%s', (_, election, outcome) => {
+    expect(outcomeOf(strict, election)).toContain(outcome);
+  });
+
+  it('prefers the longest file if all files have lost their marks, and an intact file to those', () => {
+    const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
+    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toBe('guesses 1');
+    expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
+  });
+
+  it('waits if a damaged snapshot is newer than every readable one', () => {
+    const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
+    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    const damaged = { ...snapshot(30), ...UNREADABLE };
+    expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
+    expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
+  });
+
+  it.each<[string, Election['promised']]>([
+    ['a server is missing', [NONE, WIPED, WIPED]],
+    ['a file is unreadable', [WIPED, WIPED, UNREADABLE]],
+  ])('does not advise a promotion while %s', (_, promised) => {
+    expect(outcomeOf(strict, { promised, ...LATE })).not.toMatch(/promote|proves|guesses/);
+  });
+});
+
+it.each<[string, Election, string]>([
+  ['never chooses a single replica', { promised: [NONE, AHEAD], ...LATE }, 'Waiting for servers 0 and 2'],
+  ['does not count a wiped server as covered', { promised: [NONE, AHEAD, WIPED], ...LATE }, 'Waiting for server 0'],
+  [
+    'needs an operator after two lost volumes',
+    { promised: [WIPED, AHEAD, WIPED], ...LATE },
+    'Data has been lost on at least one server',
+  ],
+  ...[TORN, SHORTENED].map((repair): [string, Election, string] => [
+    `does not take the end of a ${repair.repair} file for the last write that its server confirmed`,
+    { promised: [NONE, { ...SHORT_FILE, ...repair }, LONG_FILE], plan: { holdsReplies: true }, ...LATE },
+    'Waiting for server 0',
+  ]),
+  [
+    'does not trust the torn file of the master while a server is missing',
+    { promised: [{ ...MASTER_FILE, ...TORN }, LONG_FILE], ...LATE },
+    'Waiting for server 2',
+  ],
+  [
+    'does not take a file for the longest if a damaged part of the others may hide its last mark',
+    { promised: [GAP, GAP, LONG_FILE], ...LATE },
+    'Data has been lost',
+  ],
+  [
+    'does not choose the longest file if it is from an earlier term',
+    { promised: [{ ...fileAt(4, 10), ...UNREADABLE }, fileAt(4, 10, { maxEpoch: 5 }), fileAt(4, 20)], ...LATE },
+    'Data has been lost',
+  ],
+  [
+    'does not wait for the last master in saved',
+    { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { holdsReplies: true } },
+    'proves 2',
+  ],
+])('a strict election %s', (_, election, outcome) => {
+  expect(outcomeOf(true, election)).toContain(outcome);
+});
+
+it.each<[string, Election, string]>([
+  ['chooses a single running replica', { promised: [NONE, AHEAD], servers: { 0: 'silent' } }, 'guesses 1'],
+  [
+    'waits while another server is master',
+    { promised: [NONE, AHEAD], servers: { 2: { role: 'master' } }, ...LATE },
+    'waiting for server 2',
+  ],
+  [
+    'waits for a silent replica',
+    { promised: [NONE, AHEAD], servers: { 2: 'silent' }, afterMs: 2999 },
+    'waiting for server 2',
+  ],
+  ['waits only 3 s for it', { promised: [NONE, AHEAD], servers: { 2: 'silent' }, afterMs: 3000 }, 'guesses 1'],
+  [
+    'prefers a running replica without an agent to a file',
+    { promised: [MASTER_FILE, LONG_FILE], servers: { 2: {} }, ...LATE },
+    'waiting for server 2',
+  ],
+  [
+    'waits for a server that rejects the password',
+    { promised: [MASTER_FILE, LONG_FILE], servers: { 2: 'denied' }, ...LATE },
+    'waiting for server 2',
+  ],
+  [
+    'waits for a loading server',
+    { promised: [WIPED, LONG_FILE], agents: { 2: { server: 'loading' } }, ...LATE },
+    'waiting for server 2',
+  ],
+  ['chooses the last master alone', { promised: [MASTER_FILE], agents: { 1: { server: 'down' } } }, 'guesses 0'],
+  ["never chooses a single replica's file", { promised: [NONE, LONG_FILE], ...LATE }, 'waiting for servers 0 and 2'],
+  ['chooses the only file once all have promised', { promised: [WIPED, WIPED, SHORT_FILE] }, 'guesses 2'],
+  [
+    'delays an empty master',
+    { promised: [WIPED, WIPED], plan: { whenEmpty: 'start' }, afterMs: 29_999 },
+    'starts after 30 s',
+  ],
+  [
+    'starts an empty master after whenEmptyAfter',
+    { promised: [WIPED, WIPED], plan: { whenEmpty: 'start' }, afterMs: 30_000 },
+    'guesses 0',
+  ],
+])('an election that needs no proof %s', (_, election, outcome) => {
+  expect(outcomeOf(false, election)).toContain(outcome);
+});
+
+it('an empty server is not promoted by force while another has unreadable files', () => {
+  const report = (ordinal: number, position: Position) => reportOf(ordinal, recordOf(5, 0), { position });
+  expect(whyNotForce(report(1, WIPED), [report(0, WIPED)], true)).toBeUndefined();
+  expect(whyNotForce(report(1, WIPED), [report(0, UNREADABLE)], true)).toContain('server 0');
+});

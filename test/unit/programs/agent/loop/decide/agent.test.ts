@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { playAgent } from '../../support/play.js';
+import { Scene } from '../../support/scene.js';
+
+/** How long the agent runs before the measurement starts, in milliseconds. */
+const SETTLE_MS = 5000;
+
+function idle(me: string, props = {}) {
+  const scene = new Scene({ me, ...props });
+  const play = playAgent(scene, { seenAsMaster: me === 's0' }).run(SETTLE_MS);
+  play.given.length = 0;
+  play.logged.length = 0;
+  play.decisions = 0;
+  for (const kind in scene.asked) scene.asked[kind] = 0;
+  play.run(60_000);
+  return { scene, play };
+}
+
+describe('an idle, healthy topology', () => {
+  it.each([
+    // The local INFO and the Sentinels are polled once a second. A strict master also sends WAIT four times a second.
+    { me: 's0', strict: true, asked: { info: 60, view: 180, confirmed: 240, replicas: 0 } },
+    { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, replicas: 0 } },
+    { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
+    { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
+  ])(
+    'needs few requests per minute, no commands except marks, and no log lines ($me, strict: $strict)',
+    ({ me, strict, asked }) => {
+      const { scene, play } = idle(me, { strict });
+      const marks = play.orders('mark');
+      expect(play.orders()).toEqual(marks);
+      // An idle master still writes marks, so that its file has a position even after an AOF rewrite.
+      expect(marks.length).toBeLessThanOrEqual(me === 's0' ? 6 : 0);
+      expect(play.logged).toEqual([]);
+      for (const [kind, count] of Object.entries(asked)) {
+        expect(scene.asked[kind] ?? 0, kind).toBeLessThanOrEqual(count + 2);
+        if (count > 0) expect(scene.asked[kind] ?? 0, kind).toBeGreaterThanOrEqual(count * 0.9);
+      }
+    },
+  );
+});
