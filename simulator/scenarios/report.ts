@@ -16,7 +16,7 @@ const LEGEND = [
   'confirmed: lost writes that WAIT had confirmed (total of all runs). refused: writes that got an error reply (median).',
   'healthy: the time from the end of the fault to full recovery (median).',
   'on a cluster: the medians measured for the same fault and profile. ! marks a measured gap that differs from the simulated',
-  'gap by more than 25 % and 0.3 s. For the limits of the model, see docs/simulated-and-measured.md',
+  'gap by more than 25 % and 0.3 s. For the limits of the model, see docs/records/simulated-and-measured.md',
 ];
 
 /**

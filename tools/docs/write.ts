@@ -23,7 +23,7 @@ for (const [page, text] of configurationPages(readFileSync(join(ROOT, CONFIGURAT
 }
 rewrite('README.md', (page) => withDiffOutput(page, join(__dirname, 'main.js')));
 rewrite('docs/metrics.md', withAlertTable);
-rewrite('docs/durability-evidence.md', (page) =>
+rewrite('docs/records/durability.md', (page) =>
   withDurabilityTables(page, readFileSync(join(ROOT, 'bench/records/durability.jsonl'), 'utf8')),
 );
 rewrite('docs/cli.md', (page) => {
@@ -41,7 +41,7 @@ mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of CHARTS) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), renderChart(picture));
 
 runJob(jobOfPage(), join(__dirname, 'simulator.js')).then((rows) => {
-  rewrite('docs/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
+  rewrite('docs/records/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
 });
 
 function rewrite(file: string, change: (page: string) => string): void {

@@ -4,11 +4,13 @@ import type { Outcome } from './outcome.js';
 import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
 /** The overview page of the measurements. */
-const INDEX = 'docs/measurements.md';
+const INDEX = 'docs/evidence.md';
+/** The page with the figures of the cluster tests. */
+const BENCHMARKS = 'docs/records/benchmarks.md';
 /** The page with the client libraries' recovery times. */
-const CLIENTS = 'docs/measurements/clients.md';
-/** Holds one page for each profile, the page of client libraries, and nothing else. */
-export const FOLDER = 'docs/measurements';
+const CLIENTS = 'docs/records/clients.md';
+/** Holds one page for each profile, and nothing else. */
+export const FOLDER = 'docs/records/faults';
 
 /** What was measured, as `bench/records` keeps it. */
 export interface Measurements {
@@ -40,12 +42,12 @@ export function pagesOf(
   read: (page: string) => string,
 ): ReadonlyMap<string, string> {
   const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
-  const index = filled(read(INDEX), 'faults', overview(outcomes));
   const readme = filled(read('README.md'), 'faults', evidenceSentence(outcomes));
   return new Map([
     ['README.md', filled(readme, 'times', outageTable(outcomes))],
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
-    [INDEX, filled(index, 'cluster', tableOf(figures))],
+    [INDEX, filled(read(INDEX), 'faults', overview(outcomes))],
+    [BENCHMARKS, filled(read(BENCHMARKS), 'cluster', tableOf(figures))],
     ...profiles.map(([profile, own]) => [`${FOLDER}/${profile}.md`, pageOf(profile, own)] as const),
   ]);
 }
@@ -140,10 +142,10 @@ function share(count: number, of: readonly Outcome[]): string {
 function pageOf(profile: string, outcomes: readonly Outcome[]): string {
   const series = [...groups(outcomes, seriesOf)];
   return [
-    `# Measurements: ${profile}`,
+    `# Records: the fault suite with ${profile}`,
     '',
     '`npm run docs` generates this page from `bench/records/report.json`.',
-    '[Measurements](../measurements.md) explains the method, the columns and the missed goals.',
+    '[How it is tested](../../evidence.md#the-fault-suite) explains the method, the columns and the missed goals.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,
     '',

@@ -10,7 +10,7 @@ it.each([...pages])('%s shows the recorded results of the fault suite and the cl
   expect(existsSync(join(root, page)) && read(page)).toBe(text);
 });
 
-it('has a page for each measured profile and for the clients, and no others', () => {
+it('has a page for each measured profile, and no others', () => {
   const found = readdirSync(join(root, FOLDER)).map((file) => `${FOLDER}/${file}`);
   expect(found.sort()).toEqual([...pages.keys()].filter((page) => page.startsWith(`${FOLDER}/`)).sort());
 });

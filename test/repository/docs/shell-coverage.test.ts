@@ -19,10 +19,10 @@ const NOT_RUN = [
 
 /** The pages about the project and its evidence. Their commands run the test suites and the benchmarks. */
 const [, projectSections = ''] = read('docs/index.md').split('\n## Evidence\n');
-const PROJECT_PAGES = [...projectSections.matchAll(/\]\((.+?\.md)\)/g)]
-  .map(([, path = '']) => normalize(join('docs', path)))
-  .filter((page) => page !== 'docs/simulator.md');
-const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page));
+const PROJECT_PAGES = [...projectSections.matchAll(/\]\((.+?\.md)\)/g)].map(([, path = '']) =>
+  normalize(join('docs', path)),
+);
+const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page) && !page.startsWith('docs/records/'));
 
 /** The blocks that tests pass to a shell. A block that appears on several pages needs only one test. */
 function blocksInTests(): string[] {

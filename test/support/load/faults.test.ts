@@ -262,12 +262,13 @@ describe('the report pages', () => {
   it('include one page per profile, with a table for each engine and load', () => {
     expect([...pages.keys()]).toEqual([
       'README.md',
-      'docs/measurements/clients.md',
-      'docs/measurements.md',
-      'docs/measurements/strict.md',
-      'docs/measurements/cache.md',
+      'docs/records/clients.md',
+      'docs/evidence.md',
+      'docs/records/benchmarks.md',
+      'docs/records/faults/strict.md',
+      'docs/records/faults/cache.md',
     ]);
-    expect(pages.get('docs/measurements/strict.md')?.match(/^## .*$/gm)).toEqual([
+    expect(pages.get('docs/records/faults/strict.md')?.match(/^## .*$/gm)).toEqual([
       '## redis 8.2.2',
       '## redis 8.2.2, writers that pause 1 ms',
     ]);
@@ -287,18 +288,18 @@ describe('the report pages', () => {
 
   it('are linked from an overview row for each table', () => {
     const rows = pages
-      .get('docs/measurements.md')
+      .get('docs/evidence.md')
       ?.split('\n')
       .map((line) => line.split(/ *\| */));
     expect(rows).toContainEqual(
-      expect.arrayContaining(['[redis 8.2.2](measurements/strict.md#redis-822)', '1,200', 'never', 'always']),
+      expect.arrayContaining(['[redis 8.2.2](records/faults/strict.md#redis-822)', '1,200', 'never', 'always']),
     );
     expect(rows).toContainEqual(
-      expect.arrayContaining(['[valkey 9](measurements/cache.md#valkey-9)', '2026-11-25', '650']),
+      expect.arrayContaining(['[valkey 9](records/faults/cache.md#valkey-9)', '2026-11-25', '650']),
     );
     expect(rows).toContainEqual(
       expect.arrayContaining([
-        '[redis 8.2.2, writers that pause 1 ms](measurements/strict.md#redis-822-writers-that-pause-1-ms)',
+        '[redis 8.2.2, writers that pause 1 ms](records/faults/strict.md#redis-822-writers-that-pause-1-ms)',
       ]),
     );
   });

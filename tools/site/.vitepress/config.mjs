@@ -57,7 +57,7 @@ export default defineConfig({
             // Abbreviations must match exactly, or "OOM" would find "room".
             fuzzy: (term) => (term.length > 5 ? 0.2 : false),
             // Guides rank above generated references and records.
-            boostDocument: (id) => (/\/(api|configuration\/\w+|internals|measurements|CHANGELOG)\b/.test(id) ? 0.3 : 1),
+            boostDocument: (id) => (/\/(api|configuration\/\w+|internals|records|CHANGELOG)\b/.test(id) ? 0.3 : 1),
           },
         },
       },
