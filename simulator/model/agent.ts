@@ -30,17 +30,20 @@ import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../../src/programs/agent/stat
 import type { SavedMemory } from '../../src/programs/agent/state/saved-memory.js';
 import type { decideRenewal } from '../../src/programs/agent/tls/decide/renewal.js';
 import { RenewalDriver } from '../../src/programs/agent/tls/drive/renewal.js';
-import { AgentProcess, type AgentWorld, type SimulatedQuery } from './agent-process.js';
+import { AgentProcess, type AgentWorld } from './agent-process.js';
+import { SimulatedCertificate } from './certificate.js';
+import type { SimulatedQuery } from './connection.js';
 import { once, type ScheduledEvent } from './events.js';
 import { execute } from './execute.js';
 import { SimulatedIncarnation } from './incarnation.js';
 import { REPORTS } from './network.js';
+import { SimulatedPassword } from './password.js';
 import type { ContainerState, SimulatedPod } from './pod.js';
 import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
 import type { Sentinel } from './sentinel.js';
 import type { SimulatedServer } from './server.js';
 import type { SimulatedEngineSettings } from './setting.js';
-import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps.js';
+import { SimulatedVotes } from './votes.js';
 
 /**
  * How long the agent collects changes before it makes a decision, in milliseconds. While no fault is active, the longer

@@ -16,7 +16,7 @@ export interface Cluster extends RelayWorld {
   readonly ledger: WriteLedger;
 }
 
-interface MasterTerm {
+interface MasterTenure {
   readonly server: SimulatedServer;
   readonly number: number;
 }
@@ -39,14 +39,14 @@ export class Checks {
   failovers = 0;
   private newest = 0;
   private newestEpoch = 0;
-  /** The server that accepted the writes of the term `newest`. */
+  /** The server that accepted the writes of the tenure `newest`. */
   private successor?: SimulatedServer;
   private newestConfigEpoch = 0;
-  /** The terms whose master a Sentinel has reported since that master's last election. */
-  private readonly announcedTerms = new Set<number>();
+  /** The tenures whose master a Sentinel has reported since that master's last election. */
+  private readonly announcedTenures = new Set<number>();
   private lastMaster?: { readonly server: SimulatedServer; readonly life: number };
   private readonly masters = new Map<number, SimulatedServer>();
-  private readonly currentTerms: MasterTerm[] = [];
+  private readonly currentTenures: MasterTenure[] = [];
   /** The time at which each pod's last fault ended, by pod index. */
   private readonly disturbedAt: number[];
   private readonly disturbances: number[];
@@ -91,7 +91,7 @@ export class Checks {
     return (this.disturbances[host] as number) > 0 || this.now - (this.disturbedAt[host] as number) < within;
   }
 
-  termStarted(server: SimulatedServer, term: number): void {
+  tenureStarted(server: SimulatedServer, tenure: number): void {
     this.checkEmpty(server);
     // A server whose agent was slow can be promoted after a later election. Such a master confirms nothing.
     const { admittedEpoch = 0 } = server;
@@ -101,20 +101,20 @@ export class Checks {
     }
     const isReelected = this.lastMaster?.server === server && this.lastMaster.life === server.life;
     this.lastMaster = { server, life: server.life };
-    if (term > 1 && !isReelected) this.failovers++;
+    if (tenure > 1 && !isReelected) this.failovers++;
     // Check only the most recent previous master. An even older master may still be running, but did not cause this
     // failover.
-    for (const other of this.currentTerms) {
-      if (other.server !== server && other.number === term - 1 && !this.lateOrder)
+    for (const other of this.currentTenures) {
+      if (other.server !== server && other.number === tenure - 1 && !this.lateOrder)
         this.checkNeeded(other.server, server);
     }
     this.lateOrder = false;
-    this.currentTerms.push({ server, number: term });
+    this.currentTenures.push({ server, number: tenure });
   }
 
-  termEnded(server: SimulatedServer): void {
-    const index = this.currentTerms.findIndex((term) => term.server === server);
-    if (index >= 0) this.currentTerms.splice(index, 1);
+  tenureEnded(server: SimulatedServer): void {
+    const index = this.currentTenures.findIndex((tenure) => tenure.server === server);
+    if (index >= 0) this.currentTenures.splice(index, 1);
   }
 
   private checkEmpty(server: SimulatedServer): void {
@@ -130,7 +130,7 @@ export class Checks {
    * cannot be recalled, so the resulting failover is not reported as unnecessary.
    */
   promotes(server: SimulatedServer, orderedAt: number): void {
-    this.announcedTerms.delete(server.term);
+    this.announcedTenures.delete(server.tenure);
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
   }
 
@@ -151,8 +151,8 @@ export class Checks {
 
   /** Checks for split brain when a server accepts a write. */
   accepted(server: SimulatedServer): void {
-    if (server.term >= this.newest) {
-      this.newest = server.term;
+    if (server.tenure >= this.newest) {
+      this.newest = server.tenure;
       this.successor = server;
       return;
     }
@@ -189,7 +189,7 @@ export class Checks {
     if (configEpoch > this.newestConfigEpoch && master.alive && master.role === 'master') {
       this.newestConfigEpoch = configEpoch;
       this.checkReturn(master, `${sentinel.name} reports it in epoch ${configEpoch}`);
-      this.announcedTerms.add(master.term);
+      this.announcedTenures.add(master.tenure);
     }
     const observed = this.masters.get(configEpoch);
     if (observed === undefined) this.masters.set(configEpoch, master);
@@ -202,8 +202,8 @@ export class Checks {
   }
 
   /** Records a violation if a later master has accepted a write, and `master` has not been elected again since. */
-  private checkReturn({ term, name }: SimulatedServer, evidence: string): void {
-    if (term >= this.newest || !this.announcedTerms.has(term)) return;
+  private checkReturn({ tenure, name }: SimulatedServer, evidence: string): void {
+    if (tenure >= this.newest || !this.announcedTenures.has(tenure)) return;
     this.world.violated('a replaced master returned without an election', `${name} was replaced, but ${evidence}`);
   }
 

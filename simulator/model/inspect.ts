@@ -47,7 +47,7 @@ export function dataOn(volume: SimulatedVolume, plan: PodConfig, isLarge?: boole
 }
 
 /**
- * Returns the Sentinel's saved state, as the real agent would read it (src/programs/agent/sentinel/sentinel-state.ts).
+ * Returns the Sentinel's saved state, as the real agent would read it (src/programs/agent/storage/sentinel-files.ts).
  */
 export function stateOn({ sentinel, facts }: SimulatedVolume, servers: readonly SimulatedServer[]): SavedSentinelState {
   const hadData = facts.has('had-data');

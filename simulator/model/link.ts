@@ -2,7 +2,8 @@ import type { SimulationEnvironment } from './environment.js';
 import type { FedReplica, Feed } from './feed.js';
 import type { Branch } from './history.js';
 import { FULL_PACKET_BYTES } from './packet-filter.js';
-import type { ServerFile, ServerState } from './server-state.js';
+import type { ServerFile } from './server-file.js';
+import type { ServerState } from './server-state.js';
 import { REPL_TIMEOUT } from './setting.js';
 
 /** A server at either end of a replication link. */

@@ -1,6 +1,7 @@
 import type { PodConfig, SavedSentinelState, VolumeData } from '../../src/programs/agent/state/observed-state.js';
 import type { Order } from '../../src/programs/agent/state/orders.js';
 import type { SavedMemory } from '../../src/programs/agent/state/saved-memory.js';
+import type { Disk } from './disk.js';
 import type { ScheduledEvent } from './events.js';
 import { dataOn, NO_STATE, NO_VOLUME_DATA, type RunDir, stateOn } from './inspect.js';
 import { backOff } from './kubelet.js';
@@ -10,7 +11,7 @@ import type { Mounted, SimulatedSecrets } from './secrets.js';
 import type { Sentinel } from './sentinel.js';
 import type { SimulatedServer } from './server.js';
 import { shutDown } from './server-commands.js';
-import { type Disk, SimulatedVolume } from './volume.js';
+import { SimulatedVolume } from './volume.js';
 
 export interface ContainerState {
   state: 'absent' | 'waiting' | 'running';

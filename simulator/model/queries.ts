@@ -5,7 +5,7 @@ import type {
   MutableServerState,
 } from '../../src/programs/agent/loop/drive/transport.js';
 import type { MasterView, MemberAddress } from '../../src/programs/agent/state/observed-state.js';
-import type { SimulatedQuery } from './agent-process.js';
+import type { SimulatedQuery } from './connection.js';
 import { FULL_PACKET_BYTES } from './packet-filter.js';
 import type { Sentinel } from './sentinel.js';
 import { publish, type SimulatedServer } from './server.js';

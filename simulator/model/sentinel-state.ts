@@ -1,10 +1,11 @@
 import type { MemberAddress } from '../../src/programs/agent/state/observed-state.js';
+import type { Disk } from './disk.js';
 import type { ModelEvent, SimulationEnvironment } from './environment.js';
 import { COMMANDS } from './network.js';
 import { FULL_PACKET_BYTES } from './packet-filter.js';
 import { Process } from './process.js';
 import type { SimulatedServer } from './server.js';
-import type { Disk, SimulatedVolume } from './volume.js';
+import type { SimulatedVolume } from './volume.js';
 
 export type FailoverState =
   | 'none'

@@ -1,4 +1,5 @@
 import type { MemberAddress, ServerInfo } from '../../src/programs/agent/state/observed-state.js';
+import { Disk } from './disk.js';
 import type { SimulationEnvironment } from './environment.js';
 import type { ScheduledEvent } from './events.js';
 import { type FedReplica, Feed } from './feed.js';
@@ -6,17 +7,20 @@ import { type Branch, depthOf } from './history.js';
 import type { WriteLedger } from './ledger.js';
 import { firstCron, MasterLink } from './link.js';
 import { REPLICATION } from './network.js';
+import { Outbox } from './outbox.js';
+import { Pause } from './pause.js';
 import type { HandshakeResult, Process } from './process.js';
 import type { Random } from './random.js';
-import { Outbox, Pause, ServerFile, ServerState } from './server-state.js';
-import { Disk, type SimulatedVolume, type Snapshot } from './volume.js';
+import { ServerFile } from './server-file.js';
+import { ServerState } from './server-state.js';
+import type { SimulatedVolume, Snapshot } from './volume.js';
 
 /** The part of the simulation that a server reports to. */
 export interface ServerWorld extends SimulationEnvironment {
   readonly ledger: WriteLedger;
-  readonly checks: { accepted(server: SimulatedServer): void; termEnded(server: SimulatedServer): void };
+  readonly checks: { accepted(server: SimulatedServer): void; tenureEnded(server: SimulatedServer): void };
   readonly hostileClient?: { readonly server: ServerState; replicasOf(server: ServerState): ServerInfo['replicas'] };
-  newTerm(server: SimulatedServer): number;
+  newTenure(server: SimulatedServer): number;
   clientsDropped(server: SimulatedServer): void;
   leaseRenewed(server: ServerState): void;
 }
@@ -54,7 +58,7 @@ export class SimulatedServer extends ServerState {
    * This server's number in the run's sequence of masters: 1 for the first master, 2 for the next, and so on. The
    * server gets a new number each time it becomes master.
    */
-  term = 0;
+  tenure = 0;
   private backlogFrom = 0;
   protected readonly outbox: Outbox = new Outbox(this);
   private loops = 0;
@@ -96,7 +100,7 @@ export class SimulatedServer extends ServerState {
     this.role = as.master === undefined ? 'master' : 'replica';
     const ready = () => {
       this.loading = false;
-      if (as.master === undefined) this.startTerm();
+      if (as.master === undefined) this.startTenure();
       else if (this.role === 'replica') this.link.startFollowing(as.master);
     };
     const entries = depthOf(this.dataset);
@@ -113,9 +117,9 @@ export class SimulatedServer extends ServerState {
     return `redis-${this.ordinal}`;
   }
 
-  protected startTerm(): void {
+  protected startTenure(): void {
     this.hasSynced = true;
-    this.term = this.world.newTerm(this);
+    this.tenure = this.world.newTenure(this);
   }
 
   private cronIn(ms: number, life: number): void {
@@ -204,7 +208,7 @@ export class SimulatedServer extends ServerState {
     if (master === this.world.hostileClient?.server)
       this.world.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
     const wasMaster = this.role === 'master';
-    if (wasMaster) this.world.checks.termEnded(this);
+    if (wasMaster) this.world.checks.tenureEnded(this);
     this.feed.breakWaits();
     this.lease.end();
     this.role = 'replica';
@@ -221,7 +225,7 @@ export class SimulatedServer extends ServerState {
     this.count = 0;
     this.file.ensure();
     this.feed.disconnectAll();
-    this.startTerm();
+    this.startTenure();
     this.world.note(() => [this.name, `is master from offset ${this.offset}`, { name: 'became-master' }]);
   }
 
@@ -297,7 +301,7 @@ export class SimulatedServer extends ServerState {
   }
 
   protected ended(): void {
-    if (this.role === 'master') this.world.checks.termEnded(this);
+    if (this.role === 'master') this.world.checks.tenureEnded(this);
     this.file.end();
     this.pauses.end();
     this.feed.forget();
@@ -395,7 +399,7 @@ export class ForeignServer extends SimulatedServer {
     return this.address;
   }
 
-  protected override startTerm(): void {}
+  protected override startTenure(): void {}
 
   override handshake(): HandshakeResult {
     return 'in';

@@ -1,13 +1,16 @@
 import { type Differences, SimulatedAgent } from './agent.js';
 import { Checks } from './checks.js';
-import { HostileClient, SimulatedReader, SimulatedWriter } from './clients.js';
+import { SimulatedReader, SimulatedWriter } from './clients.js';
+import { Disk } from './disk.js';
 import { type Note, SimulationEnvironment } from './environment.js';
-import { Feeder, ReceivingChecks } from './feeder.js';
+import { Feeder } from './feeder.js';
+import { HostileClient } from './hostile-client.js';
 import { WriteLedger } from './ledger.js';
 import { COMMANDS } from './network.js';
 import { SimulatedPod } from './pod.js';
 import type { ProcessPeer } from './process.js';
 import { Random } from './random.js';
+import { ReceivingChecks } from './receiving-checks.js';
 import { SimulatedRelay } from './relay.js';
 import { SimulatedSecrets } from './secrets.js';
 import { Sentinel } from './sentinel.js';
@@ -15,7 +18,6 @@ import type { Hello, SentinelState } from './sentinel-state.js';
 import { SimulatedServer } from './server.js';
 import type { ServerState } from './server-state.js';
 import { podConfigOf, type Setting } from './setting.js';
-import { Disk } from './volume.js';
 
 /** One simulated topology with its pods, network, clients and invariant checks. */
 export class World extends SimulationEnvironment {
@@ -40,7 +42,7 @@ export class World extends SimulationEnvironment {
   stallsGateways = true;
   /** The time at which a server or Sentinel container last started. */
   lastContainerAt = 0;
-  private terms = 0;
+  private tenures = 0;
   private readonly agentPeers: ProcessPeer[] = [];
 
   constructor(
@@ -108,7 +110,7 @@ export class World extends SimulationEnvironment {
   /** The most recently promoted master that is running, ignoring the pods in `except`. */
   newestMaster(except?: ReadonlySet<number>): SimulatedServer | undefined {
     const masters = this.servers.filter(({ alive, role, host }) => alive && role === 'master' && !except?.has(host));
-    return masters.sort((one, other) => other.term - one.term)[0];
+    return masters.sort((one, other) => other.tenure - one.tenure)[0];
   }
 
   serverAt(address: string): SimulatedServer | undefined {
@@ -121,11 +123,11 @@ export class World extends SimulationEnvironment {
 
   // Notifications from the servers and Sentinels.
 
-  newTerm(server: SimulatedServer): number {
-    const term = ++this.terms;
-    this.checks.termStarted(server, term);
+  newTenure(server: SimulatedServer): number {
+    const tenure = ++this.tenures;
+    this.checks.tenureStarted(server, tenure);
     this.receivingChecks?.becomesMaster(server);
-    return term;
+    return tenure;
   }
 
   clientsDropped(server: SimulatedServer): void {

@@ -61,16 +61,16 @@ function isMovingData({ alive, loading, file, link }: SimulatedServer, healthy: 
 }
 
 interface StoppedMaster {
-  readonly term: number;
+  readonly tenure: number;
   readonly offset: number;
 }
 
-/** Returns the master whose pod has been deleted gracefully, until another term begins. */
+/** Returns the master whose pod has been deleted gracefully, until another tenure begins. */
 function stoppedMaster(world: World, before: StoppedMaster | undefined): StoppedMaster | undefined {
   const master = world.newestMaster();
-  if (!master || master.term < (before?.term ?? 0)) return before;
-  const { term, offset, host } = master;
-  return world.pods[host]?.state === 'deleting' && world.engine.fsync !== 'none' ? { term, offset } : undefined;
+  if (!master || master.tenure < (before?.tenure ?? 0)) return before;
+  const { tenure, offset, host } = master;
+  return world.pods[host]?.state === 'deleting' && world.engine.fsync !== 'none' ? { tenure, offset } : undefined;
 }
 
 /** Whether a server has the writes that must survive: the confirmed ones, and all those before a planned stop. */

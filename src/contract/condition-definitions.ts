@@ -14,7 +14,7 @@ export interface ConditionDefinition {
   /** How long the condition must be true before its alert fires. */
   readonly forSeconds: number;
   /** The feature without which the condition cannot be true. The alert is then omitted. */
-  readonly requires?: 'fence' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys' | 'hasUsers';
+  readonly requires?: 'strict' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys' | 'hasUsers';
   /** The symptoms that `status` hides: later conditions of the table, or `ConnectionFails` for its connection tests. */
   readonly causes?: readonly string[];
   /** Whether the failure of any pod can cause the condition. `status` then reports only that failure. */
@@ -93,7 +93,7 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     finding: 'error',
     blocksWrites: true,
     forSeconds: 60,
-    requires: 'fence',
+    requires: 'strict',
     summary: 'is an isolated master, and has paused writes',
     description:
       'The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.',

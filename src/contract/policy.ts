@@ -64,7 +64,7 @@ const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[
     read: (from) => from.number('MIN_REPLICAS', 0, MAX_MEMBERS),
   },
   maxLag: time('MAX_LAG', 1000),
-  strict: yesNo('FENCE'),
+  strict: yesNo('STRICT'),
   holdsReplies: yesNo('HOLDS_REPLIES'),
   syncsWrites: yesNo('SYNCS_WRITES'),
   detectNodeLoss: yesNo('DETECT_NODE_LOSS'),

@@ -12,7 +12,7 @@ const EVERYTHING: MonitoredTopology = {
   sentinels: 3,
   pods: 3,
   downAfter: 3,
-  fence: true,
+  strict: true,
   hasVolumes: true,
   appendOnly: true,
   snapshots: true,

@@ -32,11 +32,11 @@ function lossRule(field: string, event: string, loss: DiffRule['read']): DiffRul
 
 /** The rules for changes to durability and availability guarantees. */
 const GUARANTEES: readonly DiffRule[] = [
-  lossRule('agent FENCE, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
+  lossRule('agent STRICT, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
   lossRule('agent MIN_REPLICAS, MAX_LAG', 'A partition that isolates the master', isolationLoss),
   lossRule('redis.conf appendonly, appendfsync, save', 'A power failure of all nodes', powerFailureLoss),
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
-  settingRule('FENCE', (to) =>
+  settingRule('STRICT', (to) =>
     to === 'yes'
       ? 'A failover needs a majority of the agents, and waits until a server provably has every confirmed write. Clients and Sentinels cannot run `REPLICAOF`'
       : 'A failover needs only a majority of the Sentinels. If the last master does not return after a full outage, the most up-to-date server takes over',

@@ -53,7 +53,9 @@ export class TopologyManifest {
   /** The value of one of the agent's environment variables. */
   setting(name: string): string | undefined {
     const servers = this.workload('server');
-    return servers && agentVariableOf(servers, name);
+    const value = servers && agentVariableOf(servers, name);
+    // Pods from earlier versions have this variable under another name.
+    return value ?? (name === 'STRICT' ? this.setting('FENCE') : undefined);
   }
 
   /**
@@ -109,7 +111,7 @@ export class TopologyManifest {
 
   /** The topology's profile (such as `strict`), inferred from the agent's environment variables. */
   get profile(): 'strict' | 'default' | 'cache' {
-    if (this.setting('FENCE') === 'yes') return 'strict';
+    if (this.setting('STRICT') === 'yes') return 'strict';
     return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'default';
   }
 }

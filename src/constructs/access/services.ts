@@ -39,9 +39,9 @@ export const SERVICE_PORTS = {
 
 /** Returns the ports of each server's Service. */
 export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof SERVICE_PORTS)[] {
-  const { fence, holdsReplies } = profile.values;
+  const { strict, holdsReplies } = profile.values;
   const relayPorts = holdsReplies ? (['read'] as const) : [];
-  if (fence) return ['server', 'role', 'front', 'agent', 'peer', 'master', 'members', ...relayPorts];
+  if (strict) return ['server', 'role', 'front', 'agent', 'peer', 'master', 'members', ...relayPorts];
   return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent', 'peer'];
 }
 

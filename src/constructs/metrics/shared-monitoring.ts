@@ -34,7 +34,7 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   sentinels: 3,
   pods: 3,
   downAfter: 3,
-  fence: true,
+  strict: true,
   hasVolumes: true,
   appendOnly: true,
   snapshots: true,

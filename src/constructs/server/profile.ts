@@ -27,8 +27,8 @@ interface ProfileValues {
   readonly maxLag: Duration;
   readonly fsync: 'always' | 'everysec' | 'none';
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** Whether a master pauses writes within about a second of losing contact with its replicas and the Sentinels. */
-  readonly fence: boolean;
+  /** Whether only a server with every confirmed write may become master, and an isolated master pauses writes. */
+  readonly strict: boolean;
   /**
    * Whether a proxy in each pod (the relay) delays every reply until enough replicas have all of the master's earlier
    * writes.
@@ -66,7 +66,7 @@ export class Profile {
     maxLag: Duration.seconds(3),
     fsync: 'everysec',
     maxmemoryPolicy: 'noeviction',
-    fence: false,
+    strict: false,
     holdsReplies: false,
     recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
@@ -84,7 +84,7 @@ export class Profile {
     maxLag: Duration.seconds(2),
     fsync: 'always',
     maxmemoryPolicy: 'noeviction',
-    fence: true,
+    strict: true,
     holdsReplies: false,
     recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
@@ -107,7 +107,7 @@ export class Profile {
     maxLag: Duration.seconds(0),
     fsync: 'none',
     maxmemoryPolicy: 'allkeys-lru',
-    fence: false,
+    strict: false,
     holdsReplies: false,
     recovery: { whenEmpty: 'start', ...RECOVERY_DELAYS },
   });
@@ -173,5 +173,5 @@ const THROUGH_GATEWAY: readonly Listener[] = [
 /** Returns the ports of the servers and Sentinels, and the pods that may connect to each. */
 export function engineListeners({ profile }: { readonly profile: Profile }): readonly Listener[] {
   if (profile.values.holdsReplies) return THROUGH_GATEWAY;
-  return profile.values.fence ? [...DIRECT, ...LEAVING_DURABLE] : DIRECT;
+  return profile.values.strict ? [...DIRECT, ...LEAVING_DURABLE] : DIRECT;
 }

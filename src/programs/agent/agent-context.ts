@@ -1,8 +1,9 @@
 import type { Clock } from './common/clock.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import type { Accounts } from './credentials/accounts.js';
-import type { Passwords, UserPasswords } from './credentials/passwords.js';
-import type { MemberNames } from './peers/dns.js';
+import type { Passwords } from './credentials/passwords.js';
+import type { UserPasswords } from './credentials/user-passwords.js';
+import type { MemberNames } from './peers/member-names.js';
 import type { AgentEvent } from './state/events.js';
 import type { PodConfig } from './state/observed-state.js';
 import type { EndpointResolver, TlsStore } from './tls/tls-store.js';

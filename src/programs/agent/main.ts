@@ -11,20 +11,23 @@ import { Clock } from './common/clock.js';
 import { assertStateReadable } from './common/files.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { podConfigOf } from './config/pod-config.js';
-import { Accounts, listedUsers, prepareExporter } from './credentials/accounts.js';
-import { UserPasswords } from './credentials/passwords.js';
+import { Accounts, listedUsers } from './credentials/accounts.js';
+import { prepareExporter } from './credentials/exporter-passwords.js';
 import { awaitCertificate, awaitPassword, awaitSentinelPassword } from './credentials/startup-secrets.js';
+import { UserPasswords } from './credentials/user-passwords.js';
 import { testConnections, testPassword } from './health/connections.js';
-import { DiskUsageGauge } from './health/monitors.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls, serveEndpoints } from './http/server.js';
-import { awaitAddressChange, memberNamesOf, readFormerAddresses, resolveMembers, writeHosts } from './peers/dns.js';
+import { awaitAddressChange, readFormerAddresses, resolveMembers, writeHosts } from './peers/dns.js';
+import { memberNamesOf } from './peers/member-names.js';
 import { repairIncarnation } from './receiving/incarnation.js';
 import { log, WaitTracker } from './report/log.js';
 import { status } from './report/status.js';
 import { errorEvent, event } from './state/events.js';
+import { DiskUsageGauge } from './storage/disk-usage.js';
 import { DualModeListener } from './tls/dual-mode-listener.js';
-import { announcedAddresses, endpointResolver, internalEndpointOf } from './tls/tls-store.js';
+import { endpointResolver, internalEndpointOf } from './tls/endpoints.js';
+import { announcedAddresses } from './tls/tls-store.js';
 
 const USAGE =
   'usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
 import { factPath } from '../../../src/programs/agent/config/paths.js';
-import type { SavedState } from '../../../src/programs/agent/engine/lifecycle.js';
+import type { SavedState } from '../../../src/programs/agent/engine/state-file.js';
 import { CHECKSUMS_FILE } from '../../../src/programs/agent/storage/increments.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';

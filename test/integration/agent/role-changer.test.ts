@@ -19,7 +19,7 @@ import { until } from '../../support/agent/wait.js';
 /** Starts a sealed server with the configuration that an agent renders. */
 async function member(engine: string, strict = true, topology = 'cache') {
   const me = freshAddress();
-  const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, FENCE: strict ? 'yes' : 'no' });
+  const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, STRICT: strict ? 'yes' : 'no' });
   const { settings, accounts, passwords } = context;
   const [dir, config] = [join(settings.dataDir, 'redis'), join(settings.runDir, 'redis.conf')];
   mkdirSync(dir);

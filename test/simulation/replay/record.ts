@@ -1,4 +1,4 @@
-import type { SimulatedQuery } from '../../../simulator/model/agent-process.js';
+import type { SimulatedQuery } from '../../../simulator/model/connection.js';
 import type { SettingOptions } from '../../../simulator/model/setting.js';
 import { runSeed } from '../../../simulator/random/run.js';
 import { Clock } from '../../../src/programs/agent/common/clock.js';

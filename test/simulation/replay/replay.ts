@@ -1,5 +1,5 @@
 import { Clock } from '../../../src/programs/agent/common/clock.js';
-import type { RespQuery } from '../../../src/programs/agent/engine/link.js';
+import type { RespQuery } from '../../../src/programs/agent/engine/resp-connection.js';
 import { decide } from '../../../src/programs/agent/loop/decide/agent.js';
 import { Driver, type DriverHost } from '../../../src/programs/agent/loop/drive/driver.js';
 import type {

@@ -30,7 +30,7 @@ export function environment(
     PERSISTENT: 'yes',
     MIN_REPLICAS: '1',
     MAX_LAG: '2',
-    FENCE: 'no',
+    STRICT: 'no',
     HOLDS_REPLIES: 'no',
     SYNCS_WRITES: 'no',
     DETECT_NODE_LOSS: 'no',

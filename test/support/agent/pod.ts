@@ -104,7 +104,7 @@ export class Pod {
       PERSISTENT: 'yes',
       MIN_REPLICAS: '1',
       MAX_LAG: '2',
-      FENCE: 'yes',
+      STRICT: 'yes',
       DETECT_NODE_LOSS: 'no',
       SWITCH_OVER_ON_SLOW_DISK: 'yes',
       GRACE: '60',

@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
 import { SocketTransport } from '../../../src/programs/agent/engine/transport.js';
-import { OrderResults } from '../../../src/programs/agent/loop/drive/driver.js';
+import { OrderResults } from '../../../src/programs/agent/loop/drive/order-results.js';
 import { PeerPollers } from '../../../src/programs/agent/peers/drive/peers.js';
 import type { MemberAddress } from '../../../src/programs/agent/state/observed-state.js';
 import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';

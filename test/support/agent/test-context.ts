@@ -7,7 +7,7 @@ import { readSettings } from '../../../src/programs/agent/config/agent-settings.
 import { podConfigOf } from '../../../src/programs/agent/config/pod-config.js';
 import { Accounts } from '../../../src/programs/agent/credentials/accounts.js';
 import { Passwords } from '../../../src/programs/agent/credentials/passwords.js';
-import { IDENTITY_NAMES } from '../../../src/programs/agent/peers/dns.js';
+import { IDENTITY_NAMES } from '../../../src/programs/agent/peers/member-names.js';
 import { formatEvent } from '../../../src/programs/agent/state/events.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';

@@ -17,7 +17,7 @@ const VARIABLE_PROPS: readonly (readonly [variable: RegExp, prop: string])[] = [
   [/^QUORUM$/, 'quorum'],
   [/^MASTER_NAME$/, 'masterName'],
   [/^ENGINE$/, 'engine'],
-  [/^(FENCE|GATEWAY_PORT|HOLDS_REPLIES|WHEN_\w+)$/, 'profile'],
+  [/^(STRICT|GATEWAY_PORT|HOLDS_REPLIES|WHEN_\w+)$/, 'profile'],
   [/^(MIN_REPLICAS|MAX_LAG)$/, 'writeSafety'],
   [/^(DOWN_AFTER_MS|FAILOVER_TIMEOUT_MS|DETECT_NODE_LOSS|SWITCH_OVER_ON_SLOW_DISK|SENTINEL_DEBUG)$/, 'failover'],
   [/^GRACE$/, 'pod.terminationGracePeriod'],

@@ -81,7 +81,7 @@ function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
     sentinels,
     pods: servers + (hasSeparateSentinels ? sentinels : 0),
     downAfter: seconds(settings.downAfter),
-    fence: settings.profile.values.fence,
+    strict: settings.profile.values.strict,
     hasVolumes: storage !== undefined,
     appendOnly: storage !== undefined && fsync !== 'none',
     snapshots: storage !== undefined && save.length > 0,

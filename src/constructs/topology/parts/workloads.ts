@@ -153,7 +153,7 @@ export function addMemberServices({ scope, settings, names, part }: TopologyCont
     component: 'sentinel',
     pods: hasSeparateSentinels ? 'sentinel' : 'server',
     service: access.sentinel,
-    port: profile.values.fence ? SERVICE_PORTS.front : SERVICE_PORTS.sentinel,
+    port: profile.values.strict ? SERVICE_PORTS.front : SERVICE_PORTS.sentinel,
   });
   if (access.external) {
     new ExternalServices(scope, 'ExternalServices', {

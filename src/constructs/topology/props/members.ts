@@ -111,7 +111,7 @@ export function* memberRules(settings: MemberSettings & ProfileSettings): Genera
   } else if (!hasSeparateSentinels && !isOddFrom3(servers)) {
     yield {
       path: ['servers'],
-      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers${settings.profile.values.fence ? '' : ', or 3 separate Sentinels'}. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
+      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers${settings.profile.values.strict ? '' : ', or 3 separate Sentinels'}. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
     };
   }
   if (hasSeparateSentinels && !isOddFrom3(sentinels)) {

@@ -56,7 +56,7 @@ export function resolveSafety(
   { profile }: ProfileSettings,
   { servers }: MemberSettings,
 ): SafetySettings {
-  const strictMinimum = profile.values.fence ? majorityOfReplicas(servers) : 0;
+  const strictMinimum = profile.values.strict ? majorityOfReplicas(servers) : 0;
   const minReplicasToWrite =
     writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, strictMinimum);
   if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0) };
@@ -101,8 +101,8 @@ export function* writeSafetyRules(
 export function* strictRules(
   settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & FailoverSettings & RedisSettings,
 ): Generator<Violation> {
-  const { name, fence } = settings.profile.values;
-  if (!fence) return;
+  const { name, strict } = settings.profile.values;
+  if (!strict) return;
   const { minReplicasToWrite: replicas, maxLag, downAfter, servers } = settings;
   if (settings.hasSeparateSentinels) {
     yield {

@@ -5,7 +5,7 @@ import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { loginOf } from '../credentials/accounts.js';
 import { errorEvent } from '../state/events.js';
-import { bindOf } from '../tls/tls-store.js';
+import { bindOf } from '../tls/endpoints.js';
 
 const WRITE_RETRY_MS = 1000;
 

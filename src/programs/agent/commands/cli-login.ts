@@ -8,7 +8,7 @@ import { remove, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { listedUsers } from '../credentials/accounts.js';
 import { Passwords, readSecret } from '../credentials/passwords.js';
-import { internalEndpointOf } from '../tls/tls-store.js';
+import { internalEndpointOf } from '../tls/endpoints.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
 /**

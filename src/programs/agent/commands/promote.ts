@@ -24,14 +24,10 @@ import { newestSource } from '../storage/data-files.js';
 import { RecordFile } from '../storage/record-file.js';
 import { planSalvage } from '../storage/salvage-plan.js';
 import { DataDirectory } from '../storage/volume.js';
-import {
-  announcedAddresses,
-  certificateRequirements,
-  type EndpointResolver,
-  endpointResolver,
-  readCertificate,
-  TlsStore,
-} from '../tls/tls-store.js';
+import { readCertificate } from '../tls/certificate.js';
+import { endpointResolver } from '../tls/endpoints.js';
+import type { EndpointResolver } from '../tls/tls-store.js';
+import { announcedAddresses, certificateRequirements, TlsStore } from '../tls/tls-store.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 const INFO_COMMAND = ['INFO', 'replication', 'persistence', 'keyspace'];

@@ -6,13 +6,13 @@ import { type AgentStatus, parseAgentStatus } from '../../../contract/agent-stat
 import type { CopySummary, ElectedData, VolumeSummary } from '../../../contract/recovery.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { identity } from '../config/config-files.js';
-import { keptCopies, sizeOf } from '../health/monitors.js';
 import { readIncarnation } from '../receiving/incarnation.js';
 import { status } from '../report/status.js';
 import type { Memory } from '../state/memory.js';
 import type { AgentReport } from '../state/observed-state.js';
 import { listFiles } from '../storage/append-only.js';
 import { type DataSource, newestSource } from '../storage/data-files.js';
+import { keptCopies, sizeOf } from '../storage/disk-usage.js';
 import { deleteCopy } from '../storage/kept-copies.js';
 import { prepareKeyCount, removeKeyCount } from '../storage/key-count.js';
 import { planSalvage } from '../storage/salvage-plan.js';

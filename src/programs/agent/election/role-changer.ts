@@ -7,7 +7,7 @@ import { CLOSED_PORT } from '../config/config-files.js';
 import { loginOf } from '../credentials/accounts.js';
 import { hashOf } from '../credentials/passwords.js';
 import { Link } from '../engine/link.js';
-import { serverLink } from '../engine/transport.js';
+import { serverLink } from '../engine/server-connections.js';
 import type { Role } from '../protocol/state.js';
 import type { OrderResult } from '../state/observed-state.js';
 import type { Order } from '../state/orders.js';

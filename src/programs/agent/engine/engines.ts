@@ -7,17 +7,17 @@ import { REFUSE_READS } from '../clients/read-admission.js';
 import { commonAclRules, serverBindOf } from '../clients/relay-access.js';
 import { remove, replaceFile } from '../common/files.js';
 import { redisConf, sentinelConf } from '../config/config-files.js';
-import { pidFilePath, serverAddressesPath } from '../config/paths.js';
+import { pidFilePath } from '../config/paths.js';
 import { loginOf } from '../credentials/accounts.js';
 import { newLocalUser } from '../election/role-changer.js';
 import { markSentinelCurrent } from '../peers/dns.js';
 import { busyReplyMs } from '../sentinel/decide/down-after.js';
-import type { MemberAddress } from '../state/observed-state.js';
 import type { Order, Substitute } from '../state/orders.js';
-import { replaceFileOnDisk } from '../storage/durable-files.js';
-import { bindOf, ownName } from '../tls/tls-store.js';
+import { writeSentinelFiles } from '../storage/sentinel-files.js';
+import { bindOf } from '../tls/endpoints.js';
+import { ownName } from '../tls/tls-store.js';
 import type { EngineContainer } from './container.js';
-import type { ServerStart } from './lifecycle.js';
+import type { ServerStart } from './state-file.js';
 
 type OrderOf<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
@@ -98,16 +98,8 @@ export class Engines {
       tls: tlsStore?.config,
       ...state,
     });
-    await Promise.all([
-      replaceFileOnDisk(join(dir, 'sentinel.conf'), config),
-      replaceFileOnDisk(serverAddressesPath(settings.dataDir), formatServerAddresses(plan.servers)),
-    ]);
+    await writeSentinelFiles(settings.dataDir, config, plan.servers);
     markSentinelCurrent(settings.runDir);
     this.sentinel.order('start', run.token);
   }
-}
-
-/** Lists each server's ordinal and address. Addresses change when Services are recreated, but ordinals do not. */
-function formatServerAddresses(servers: readonly MemberAddress[]): string {
-  return servers.map((address, ordinal) => `${ordinal} ${address}\n`).join('');
 }

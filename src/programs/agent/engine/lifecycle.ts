@@ -1,26 +1,21 @@
 import { existsSync } from 'node:fs';
-import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseInfo, positionIn, type ReplicationPosition } from '../../../redis/info.js';
-import { describe, type Outcome } from '../../../redis/outcome.js';
 import { retry } from '../../runtime/retry.js';
 import type { AgentContext } from '../agent-context.js';
-import { readText, remove, replaceFile } from '../common/files.js';
+import { remove } from '../common/files.js';
 import { pidFilePath } from '../config/paths.js';
 import { readIncarnation } from '../receiving/incarnation.js';
 import type { WaitTracker } from '../report/log.js';
-import { readSentinelState, removeTemporaryFiles } from '../sentinel/sentinel-state.js';
 import { event } from '../state/events.js';
 import type { ObservedState, SavedSentinelState, VolumeData } from '../state/observed-state.js';
-import type { Substitute } from '../state/orders.js';
 import { NO_DATA } from '../state/position.js';
 import type { SavedMemory } from '../state/saved-memory.js';
-import { noteNoSnapshot, noteSnapshot, SNAPSHOT } from '../storage/data-files.js';
 import { recordChecksums } from '../storage/increments.js';
-import { assertWritable, DataDirectory, type LoadFailure } from '../storage/volume.js';
+import { readSentinelState, removeTemporaryFiles } from '../storage/sentinel-files.js';
+import { assertWritable, DataDirectory } from '../storage/volume.js';
 import type { VolumeFacts } from '../storage/volume-writes.js';
 import { type ContainerRun, EngineContainer } from './container.js';
-import type { ServerConnections } from './transport.js';
+import { type SavedState, type ServerStart, StateFile } from './state-file.js';
 
 /** The interval between attempts to use a volume that has failed. */
 const VOLUME_RETRY_MS = 5000;
@@ -239,140 +234,5 @@ export class Lifecycle {
   private readSentinelState(): SavedSentinelState {
     const { settings, plan, memberNames } = this.context;
     return readSentinelState(settings.dataDir, settings.masterName, plan.servers, memberNames);
-  }
-}
-
-export const STATE_FILE = 'agent.json';
-
-/** One start of the server. */
-export interface ServerStart {
-  /** The unique ID of the container run, which changes each time the container restarts. */
-  readonly token: string;
-  /** Whether the data files were moved aside as damaged before this start. */
-  readonly aside?: boolean;
-  /** The data that the server loads instead of its AOF. */
-  readonly substitute?: Substitute;
-}
-
-/** The saved state of the current or most recent server process. */
-export interface ServerRun extends ServerStart {
-  readonly data: VolumeData;
-  /** Whether the server has finished loading its data. */
-  readonly loaded: boolean;
-}
-
-export interface SavedState {
-  readonly memory?: Partial<SavedMemory>;
-  readonly server?: ServerRun;
-  /** The last failure to load the data files. */
-  readonly failure?: LoadFailure;
-  /**
-   * True if the server also failed to start after its data files were moved aside, which shows that the files are not
-   * the cause. The agent then does not treat them as damaged again until the server has started successfully.
-   */
-  readonly blameless?: boolean;
-  /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */
-  readonly sentinelToken?: string;
-}
-
-/** Stores the agent's state in `agent.json` on the pod's memory volume. The file contains no passwords. */
-class StateFile {
-  private readonly path: string;
-  private text: string;
-
-  constructor(runDir: string) {
-    this.path = join(runDir, STATE_FILE);
-    this.text = readText(this.path) ?? '{}';
-  }
-
-  read(): SavedState {
-    try {
-      return JSON.parse(this.text) as SavedState;
-    } catch {
-      // The file is replaced atomically, so it should never be corrupt. If it is, start without saved state.
-      return {};
-    }
-  }
-
-  write(state: SavedState): void {
-    const text = JSON.stringify(state);
-    if (text === this.text) return;
-    replaceFile(this.path, text);
-    this.text = text;
-  }
-}
-
-const MIB = 2 ** 20;
-/**
- * Matches the INFO of a server that has or had hash fields with a TTL. A restarted server may resume only if it gets the
- * same data by applying the missed writes late. Redis 8.8 does not for such fields: it ignores a replicated HPERSIST, and
- * restarts HINCRBY at 0, once the field's old TTL has passed.
- */
-const USES_FIELD_TTLS = /subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m;
-const UNFINISHED =
-  'the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod';
-
-/**
- * Makes a stopping replica save a snapshot, from which its next start can resume replication (see engine/decide/start.ts).
- *
- * The server saves the snapshot on SIGTERM, after its last write to the AOF, and does not exit if that fails. An exit
- * status of 0 therefore proves that both files have the same data.
- */
-export class RestartSnapshot {
-  /** The run of the server that will save a snapshot, and its position at the time of the request. */
-  private requested?: { readonly token: string; readonly position: ReplicationPosition };
-
-  constructor(
-    private readonly context: AgentContext,
-    private readonly servers: ServerConnections,
-    private readonly lifecycle: Lifecycle,
-  ) {}
-
-  /**
-   * Configures the server to save a snapshot on SIGTERM, or records why it will not.
-   * @param obstacle the reason against a snapshot that the decision has found, if any
-   */
-  async request(obstacle: string | undefined): Promise<void> {
-    const { settings, log } = this.context;
-    const token = this.lifecycle.redis.runningToken;
-    // A server that is configured with snapshots saves and loads them by itself.
-    if (!settings.persistent || settings.snapshots || token === undefined) return;
-    const reason = obstacle ?? (await this.configure(token));
-    if (reason !== undefined) log(event('snapshot-skipped', {}, reason));
-    await noteNoSnapshot(settings.dataDir, reason ?? UNFINISHED);
-  }
-
-  /** Marks the snapshot as usable if the server has saved it. Call this after the server's exit. */
-  async finish(): Promise<void> {
-    const { settings, log } = this.context;
-    if (!this.requested) return;
-    if (!this.lifecycle.hasExitedCleanly(this.requested.token)) return log(event('snapshot-skipped', {}, UNFINISHED));
-    await noteSnapshot(settings.dataDir, this.requested.position);
-    log(event('snapshot-saved'));
-  }
-
-  /** Returns the reason if the server will not save a snapshot. */
-  private async configure(token: string): Promise<string | undefined> {
-    const reply = await this.send(['INFO', 'memory', 'replication', 'keyspace', 'commandstats']);
-    if (reply.kind !== 'reply') return `INFO failed: ${describe(reply)}`;
-    if (this.context.settings.engine === 'redis' && USES_FIELD_TTLS.test(String(reply.reply)))
-      return 'hash fields have TTLs, and Redis can lose late changes to such fields';
-    const info = parseInfo(String(reply.reply));
-    const folder = join(this.context.settings.dataDir, 'redis');
-    // The AOF is newer than this file, which the snapshot would replace anyway.
-    await rm(join(folder, SNAPSHOT), { force: true });
-    const { bavail, bsize } = await statfs(folder);
-    // A snapshot is smaller than the same data in memory.
-    const [needed, free] = [Number(info.get('used_memory')) / MIB, (bavail * bsize) / MIB];
-    if (free < needed)
-      return `a snapshot needs up to ${Math.ceil(needed)} MiB, but the volume has ${Math.floor(free)} MiB free. Enlarge the volume`;
-    const outcome = await this.send(['CONFIG', 'SET', 'shutdown-on-sigterm', 'save']);
-    if (outcome.kind !== 'reply') return `CONFIG SET failed: ${describe(outcome)}`;
-    this.requested = { token, position: positionIn(info) };
-    return undefined;
-  }
-
-  private async send(command: readonly string[]): Promise<Outcome> {
-    return this.servers.link(this.context.plan.me)?.request(command) ?? { kind: 'silent', afterMs: 0 };
   }
 }

@@ -2,10 +2,11 @@ import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { nextDue } from '../loop/drive/periodic.js';
-import type { MemberNames } from '../peers/dns.js';
+import type { MemberNames } from '../peers/member-names.js';
 import type { MemberAddress } from '../state/observed-state.js';
 import { Link, type LinkProps } from './link.js';
-import { sentinelLink, serverLink } from './transport.js';
+import { sentinelLink } from './sentinel-connections.js';
+import { serverLink } from './server-connections.js';
 
 /** The Sentinel events that can indicate a change of master. */
 const SENTINEL_CHANNELS = [

@@ -1,8 +1,8 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { AgentContext } from '../agent-context.js';
 import { Link } from '../engine/link.js';
-import { serverLink } from '../engine/transport.js';
-import type { OrderResults } from '../loop/drive/driver.js';
+import { serverLink } from '../engine/server-connections.js';
+import type { OrderResults } from '../loop/drive/order-results.js';
 import type { Order } from '../state/orders.js';
 
 /**
@@ -19,7 +19,7 @@ const RELEASE_STEP_MS = 2500;
 /**
  * One period of the master's lease (its time-limited permission to accept writes). Each renewal begins a new period.
  */
-interface LeaseTerm {
+interface LeasePeriod {
   readonly link: Link;
   /** An upper bound on this period's end time, by `Clock.realNow()`. Infinity until the server starts its timer. */
   endsBy: number;
@@ -38,7 +38,7 @@ interface LeaseTerm {
  * clients. Closing the old connection instead would mean reconnecting for every renewal, which doubles the CPU time.
  */
 export class Lease {
-  private term?: LeaseTerm;
+  private period?: LeasePeriod;
   private readonly spare: Link[] = [];
   private release?: { readonly link: Link; readonly at: number };
 
@@ -48,11 +48,11 @@ export class Lease {
   ) {}
 
   hold({ ms, refuseMs, number }: Extract<Order, { do: 'hold-lease' }>): void {
-    const before = this.term;
+    const before = this.period;
     const endsAt = this.now + ms;
     const spare = this.takeSpare();
     // Start the new period before the previous one is revoked.
-    this.term = this.begin(spare ?? this.openReplacement(before?.link), ms, number);
+    this.period = this.begin(spare ?? this.openReplacement(before?.link), ms, number);
     if (spare && before) this.revoke(before, endsAt);
     if (!spare) this.addSpare();
     this.releaseAfter(ms + refuseMs);
@@ -65,8 +65,8 @@ export class Lease {
    *   accepts writes if it is promoted later.
    */
   end(mayWrite: boolean): void {
-    for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();
-    this.term = undefined;
+    for (const link of [this.period?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();
+    this.period = undefined;
     this.release = undefined;
     if (!mayWrite) return;
     const link = this.open();
@@ -77,26 +77,26 @@ export class Lease {
     return this.context.clock.realNow();
   }
 
-  private begin(link: Link, ms: number, number: number): LeaseTerm {
-    const term = { link, endsBy: Infinity, isRevoked: false };
+  private begin(link: Link, ms: number, number: number): LeasePeriod {
+    const period = { link, endsBy: Infinity, isRevoked: false };
     const onStarted = () => {
-      term.endsBy = this.now + ms;
+      period.endsBy = this.now + ms;
     };
     this.allowWrites(link, onStarted, ['PUBLISH', LEASE_CHANNEL, this.context.plan.me]);
     sendWait(link, ms);
     setMinReplicas(link, UNREACHABLE_REPLICA_COUNT, () => {
-      if (!term.isRevoked) this.results.set(number, 'done');
+      if (!period.isRevoked) this.results.set(number, 'done');
     });
-    return term;
+    return period;
   }
 
-  private revoke(term: LeaseTerm, nextEndsAt: number): void {
-    const { link } = term;
-    term.isRevoked = true;
+  private revoke(period: LeasePeriod, nextEndsAt: number): void {
+    const { link } = period;
+    period.isRevoked = true;
     // Close the connection if a stalled server started this period late. It could end after the next period, and would
     // then allow writes that the next period has blocked.
-    if (term.endsBy >= nextEndsAt || link.connectedSince === undefined) link.abort();
-    else this.allowWrites(link, () => (this.term ? this.spare.push(link) : link.abort()));
+    if (period.endsBy >= nextEndsAt || link.connectedSince === undefined) link.abort();
+    else this.allowWrites(link, () => (this.period ? this.spare.push(link) : link.abort()));
   }
 
   private releaseAfter(ms: number): void {

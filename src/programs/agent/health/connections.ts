@@ -14,9 +14,11 @@ import { describe, type Outcome } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { listedUsers, loginOf } from '../credentials/accounts.js';
-import { Passwords, readSecret, UserPasswords } from '../credentials/passwords.js';
+import { Passwords, readSecret } from '../credentials/passwords.js';
+import { UserPasswords } from '../credentials/user-passwords.js';
 import { AGENT_LIMITS } from '../engine/link.js';
-import { certificateRequirements, dialsTls, readCertificate } from '../tls/tls-store.js';
+import { readCertificate } from '../tls/certificate.js';
+import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
 
 /**
  * Tests whether this pod can connect to each member's Service, to the master that each Sentinel reports, and to

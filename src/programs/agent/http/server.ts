@@ -22,7 +22,8 @@ import { hashOf } from '../credentials/passwords.js';
 import { parseSwitchoverRequest, storeSwitchoverRequest } from '../election/switchover-request.js';
 import { type NotReady, READINESS, type ReadinessKind } from '../health/readiness.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../health/workload.js';
-import { type IncarnationEndpoint, parseOrder, readJson } from '../receiving/incarnation.js';
+import type { IncarnationEndpoint } from '../receiving/incarnation.js';
+import { parseOrder, readJson } from '../receiving/parse.js';
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to

@@ -1,13 +1,10 @@
 // Checks the data files of a volume in either persistence format. Nothing in this file writes.
 
 import { basename, join } from 'node:path';
-import type { ReplicationPosition } from '../../../redis/info.js';
-import { readText } from '../common/files.js';
-import { restartNotePath, snapshotFlagPath } from '../config/paths.js';
+import { snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
 import { UNKNOWN_POSITION } from '../state/position.js';
 import { AOF_DIR, listFiles, readAt } from './append-only.js';
-import { formatChecked, parseChecked, replaceFileOnDisk, setFlagFile } from './durable-files.js';
 import { disk } from './file-system.js';
 import { type CheckedIncrement, checkIncrements } from './increments.js';
 import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
@@ -89,60 +86,4 @@ export async function fingerprintOf({ format, path }: DataSource): Promise<strin
     if (file) parts.push(`${name}:${file.size}:${Math.floor(file.mtimeMs)}`);
   }
   return parts.join(' ');
-}
-
-// The file in which a stopping pod's agent records whether `dump.rdb` has exactly the data of the AOF. Any other `dump.rdb`
-// may be older. A server that resumed from an older snapshot would report a position below writes that it has confirmed.
-
-interface RestartNote {
-  /** The server's position shortly before it saved the snapshot. */
-  readonly position?: ReplicationPosition;
-  /** The fingerprint of the snapshot and the AOF after the server's exit. */
-  readonly files?: string;
-  /** The reason why there is no snapshot. */
-  readonly reason?: string;
-}
-
-/** Records that `dump.rdb` has exactly the data of the AOF. The server must have exited. */
-export async function noteSnapshot(dataDir: string, position: ReplicationPosition): Promise<void> {
-  await write(dataDir, { position, files: await fingerprint(dataDir) });
-}
-
-/** Records why the stopping server leaves no snapshot, so that the next pod can log the reason. */
-export function noteNoSnapshot(dataDir: string, reason: string): Promise<void> {
-  return write(dataDir, { reason });
-}
-
-/** Durably removes the note. No server may start before that, because its writes make the snapshot outdated. */
-export async function removeRestartNote(dataDir: string): Promise<void> {
-  if (disk.existsSync(restartNotePath(dataDir))) await setFlagFile(restartNotePath(dataDir), false);
-}
-
-/**
- * Returns the position of the snapshot if a server may start from it, or else the reason why not.
- * @param version the engine's `--version` line
- */
-export async function checkSnapshot(
-  dataDir: string,
-  version: string,
-): Promise<Pick<VolumeData, 'snapshot' | 'whyNoSnapshot'>> {
-  const { position, files, reason }: RestartNote = parseChecked(readText(restartNotePath(dataDir))) ?? {};
-  if (!position) return { whyNoSnapshot: reason };
-  if (files !== (await fingerprint(dataDir).catch(() => '')))
-    return { whyNoSnapshot: 'the data files have changed since the server stopped' };
-  const { fault } = await checkData(snapshotIn(dataDir), version);
-  return fault === undefined ? { snapshot: position } : { whyNoSnapshot: 'this engine cannot read the snapshot' };
-}
-
-function write(dataDir: string, note: RestartNote): Promise<void> {
-  return replaceFileOnDisk(restartNotePath(dataDir), formatChecked(note));
-}
-
-async function fingerprint(dataDir: string): Promise<string> {
-  const aof = await fingerprintOf({ format: 'append-only', path: join(dataDir, 'redis', AOF_DIR) });
-  return `${await fingerprintOf(snapshotIn(dataDir))} ${aof}`;
-}
-
-function snapshotIn(dataDir: string): DataSource {
-  return { format: 'snapshot', path: join(dataDir, 'redis', SNAPSHOT) };
 }

@@ -6,21 +6,13 @@ import type { VolumeData } from '../state/observed-state.js';
 import type { Substitute } from '../state/orders.js';
 import { NO_DATA } from '../state/position.js';
 import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
-import {
-  type CheckedData,
-  checkData,
-  checkSnapshot,
-  type DataSource,
-  fingerprintOf,
-  newestSource,
-  removeRestartNote,
-  SNAPSHOT,
-} from './data-files.js';
+import { type CheckedData, checkData, type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
 import { createFolder, replaceFileOnDisk, setFlagFile, syncDirectory } from './durable-files.js';
 import { disk, readIfExists } from './file-system.js';
 import { CHECKSUMS_FILE } from './increments.js';
 import { unusedPath } from './kept-copies.js';
 import { receivedPosition } from './received-note.js';
+import { checkSnapshot, removeRestartNote } from './restart-note.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;

@@ -9,12 +9,14 @@ import type { AgentContext } from '../agent-context.js';
 import { stampOf } from '../common/files.js';
 import { certificateFiles } from '../config/config-files.js';
 import { AGENT_LIMITS } from '../engine/link.js';
-import { announcedCertificate, runningCertificate, type SocketTransport } from '../engine/transport.js';
+import { announcedCertificate, runningCertificate } from '../engine/sentinel-connections.js';
+import type { SocketTransport } from '../engine/transport.js';
 import { type AgentEvent, errorEvent, event } from '../state/events.js';
 import type { PodConfig } from '../state/observed-state.js';
+import { readCertificate } from './certificate.js';
 import type { SentinelCertificate } from './decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from './drive/renewal.js';
-import { certificateIdIn, certificateRequirements, readCertificate, type TlsStore } from './tls-store.js';
+import { certificateIdIn, certificateRequirements, type TlsStore } from './tls-store.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 const DAY_MS = 86_400_000;

@@ -3,7 +3,7 @@ import { Duration } from 'cdk8s';
 import { describe, expect, it } from 'vitest';
 import { ExternalRedis, Persistence, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { Clock } from '../../../../src/programs/agent/common/clock.js';
-import { metrics } from '../../../../src/programs/agent/http/endpoints.js';
+import { metrics } from '../../../../src/programs/agent/http/metrics.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { event } from '../../../../src/programs/agent/state/events.js';
 import { archiveMetrics } from '../../../../src/programs/backup/archive/archive.js';

@@ -1,14 +1,16 @@
 import type { Clock } from '../../common/clock.js';
+import { LeaseTracker } from '../../fencing/drive/lease-tracker.js';
 import { PeerPollers } from '../../peers/drive/peers.js';
 import type { EpochRecord } from '../../protocol/state.js';
 import { IncarnationDriver, type IncarnationHost } from '../../receiving/drive/incarnation.js';
 import type { AgentEvent } from '../../state/events.js';
 import type { Memory } from '../../state/memory.js';
-import type { AgentReport, ObservedAgent, ObservedState, OrderResult, PodConfig } from '../../state/observed-state.js';
+import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../../state/observed-state.js';
 import type { Order } from '../../state/orders.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
-import { LeaseTracker, Scheduler } from './scheduler.js';
+import { OrderResults } from './order-results.js';
+import { Scheduler } from './scheduler.js';
 import type { Mutable, Transport } from './transport.js';
 
 export type MutableObservedState = Mutable<ObservedState>;
@@ -259,31 +261,5 @@ export class Driver<Query> {
     const now = this.props.host.clock.now();
     if (now < this.leases.lateAt && this.scheduler.onlyPolls(now, this.peers.awaitsLocalReply)) this.poll(now);
     else this.runOnce();
-  }
-}
-
-const RESULT_TTL_MS = 30_000;
-const MAX_RESULTS = 200;
-
-export class OrderResults {
-  readonly map = new Map<number, OrderResult>();
-  private readonly at = new Map<number, number>();
-
-  constructor(
-    private readonly now: () => number,
-    private readonly changed: () => void,
-  ) {}
-
-  set(number: number | undefined, result: OrderResult): void {
-    if (number === undefined) return;
-    const now = this.now();
-    this.map.set(number, result);
-    this.at.set(number, now);
-    for (const [old, at] of this.at) {
-      if (this.at.size <= MAX_RESULTS && now - at < RESULT_TTL_MS) break;
-      this.at.delete(old);
-      this.map.delete(old);
-    }
-    this.changed();
   }
 }

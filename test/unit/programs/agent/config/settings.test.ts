@@ -86,7 +86,7 @@ describe('the environment', () => {
     ['SERVERS', '', "SERVERS must be host names or addresses, separated by spaces, got ''"],
     ['SENTINELS', 'a;b', "SENTINELS must be host names or addresses, separated by spaces, got 'a;b'"],
     ['MAX_LAG', '-1', "MAX_LAG must be a whole number from 0 to 86400, got '-1'"],
-    ['FENCE', 'true', "FENCE must be 'yes' or 'no', got 'true'"],
+    ['STRICT', 'true', "STRICT must be 'yes' or 'no', got 'true'"],
     ['SENTINEL_DEBUG', 'TILT-PERIOD', 'SENTINEL_DEBUG must be pairs of a name and a number'],
     ['RUN_DIR', 'run', "RUN_DIR must be an absolute path, got 'run'"],
     ['MASTER_NAME', 'my master', 'MASTER_NAME must be letters, digits, dots, dashes and underscores'],

@@ -9,7 +9,7 @@ import {
   listedUsers,
   loginOf,
 } from '../../../../../src/programs/agent/credentials/accounts.js';
-import { UserPasswords } from '../../../../../src/programs/agent/credentials/passwords.js';
+import { UserPasswords } from '../../../../../src/programs/agent/credentials/user-passwords.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../../../src/redis/internal-users.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { environment } from '../../../../support/agent/environment.js';

@@ -3,7 +3,10 @@ import { createServer, type Server } from 'node:http';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readSettings } from '../../../../../src/programs/agent/config/agent-settings.js';
-import { ExporterPasswords, prepareExporter } from '../../../../../src/programs/agent/credentials/accounts.js';
+import {
+  ExporterPasswords,
+  prepareExporter,
+} from '../../../../../src/programs/agent/credentials/exporter-passwords.js';
 import { Passwords } from '../../../../../src/programs/agent/credentials/passwords.js';
 import { type AgentEvent, formatEvent } from '../../../../../src/programs/agent/state/events.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { type EngineContainer, ExitWatch } from '../../../../../src/programs/agent/engine/container.js';
+import type { EngineContainer } from '../../../../../src/programs/agent/engine/container.js';
+import { ExitWatch } from '../../../../../src/programs/agent/engine/exit-watch.js';
 
 const GIB = 2 ** 30;
 

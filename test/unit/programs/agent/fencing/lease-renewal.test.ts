@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isLeaseRenewal } from '../../../../../src/programs/agent/engine/subscription.js';
-import { IDENTITY_NAMES } from '../../../../../src/programs/agent/peers/dns.js';
+import { IDENTITY_NAMES } from '../../../../../src/programs/agent/peers/member-names.js';
 
 it.each([
   ['a renewal by a member', ['message', 'redis-sentinel:agent:lease', 's0'], true],

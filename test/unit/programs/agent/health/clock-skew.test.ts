@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ServerConnections } from '../../../../../src/programs/agent/engine/transport.js';
-import { ClockSkewMonitor, skewFromMedian } from '../../../../../src/programs/agent/health/monitors.js';
+import type { ServerConnections } from '../../../../../src/programs/agent/engine/server-connections.js';
+import { ClockSkewMonitor, skewFromMedian } from '../../../../../src/programs/agent/health/clock-skew.js';
 import { testContext } from '../../../../support/agent/test-context.js';
 import { sleep, until } from '../../../../support/agent/wait.js';
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { EngineContainer } from '../../../../../src/programs/agent/engine/container.js';
-import { MemoryLimitMonitor } from '../../../../../src/programs/agent/health/monitors.js';
+import { MemoryLimitMonitor } from '../../../../../src/programs/agent/health/memory-limit.js';
 import { testContext } from '../../../../support/agent/test-context.js';
 
 const GIB = 2 ** 30;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { WorkloadCounters } from '../../../../../src/contract/workload.js';
-import { WorkloadHistory } from '../../../../../src/programs/agent/health/workload.js';
+import { WorkloadHistory } from '../../../../../src/programs/agent/health/workload-history.js';
 import { WORKLOAD } from '../../../../support/agent/workload.js';
 
 /** Returns the history of these readings. Each starts with its time in seconds. */

@@ -3,12 +3,12 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { conditionsOf } from '../../../../../src/contract/conditions.js';
 import { Clock } from '../../../../../src/programs/agent/common/clock.js';
-import { DiskUsageGauge } from '../../../../../src/programs/agent/health/monitors.js';
-import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/endpoints.js';
+import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/metrics.js';
 import { measureLag } from '../../../../../src/programs/agent/replication/decide/lag.js';
 import { Counters } from '../../../../../src/programs/agent/report/counters.js';
 import { event } from '../../../../../src/programs/agent/state/events.js';
 import { infoAt, runningInfo } from '../../../../../src/programs/agent/state/views.js';
+import { DiskUsageGauge } from '../../../../../src/programs/agent/storage/disk-usage.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import {
   ME,

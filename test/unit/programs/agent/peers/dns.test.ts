@@ -4,11 +4,11 @@ import { expect, it } from 'vitest';
 import {
   awaitAddressChange,
   isSentinelOutdated,
-  memberNamesOf,
   readFormerAddresses,
   resolveMembers,
   writeHosts,
 } from '../../../../../src/programs/agent/peers/dns.js';
+import { memberNamesOf } from '../../../../../src/programs/agent/peers/member-names.js';
 import { temporary } from '../../../../support/agent/engine.js';
 
 function located(resolve: (name: string) => Promise<string>, runDir = temporary()) {

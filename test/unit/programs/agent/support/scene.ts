@@ -1,4 +1,5 @@
-import type { Driver, OrderResults } from '../../../../../src/programs/agent/loop/drive/driver.js';
+import type { Driver } from '../../../../../src/programs/agent/loop/drive/driver.js';
+import type { OrderResults } from '../../../../../src/programs/agent/loop/drive/order-results.js';
 import type { PeerPoller } from '../../../../../src/programs/agent/peers/drive/peer.js';
 import type { MemberAddress, ObservedState, Vote } from '../../../../../src/programs/agent/state/observed-state.js';
 import type { Query } from './connection.js';

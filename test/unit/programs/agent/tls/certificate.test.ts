@@ -8,7 +8,7 @@ import {
   type MountedCertificate,
   readCertificate,
   type ValidatedCertificate,
-} from '../../../../../src/programs/agent/tls/tls-store.js';
+} from '../../../../../src/programs/agent/tls/certificate.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { hasOpenssl } from '../../../../support/openssl.js';
 

@@ -5,11 +5,8 @@ import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { CertificateAuthority, contentOf } from '../../../../../src/cli/rehearse/certificates.js';
-import {
-  readCertificate,
-  TlsStore,
-  type ValidatedCertificate,
-} from '../../../../../src/programs/agent/tls/tls-store.js';
+import { readCertificate, type ValidatedCertificate } from '../../../../../src/programs/agent/tls/certificate.js';
+import { TlsStore } from '../../../../../src/programs/agent/tls/tls-store.js';
 import { ask } from '../../../../../src/redis/connection.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { hasOpenssl } from '../../../../support/openssl.js';

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { readText } from '../common/files.js';
 import { readSentinelConf } from '../config/config-files.js';
 import { factPath, serverAddressesPath } from '../config/paths.js';
-import { IDENTITY_NAMES, type MemberNames } from '../peers/dns.js';
+import { IDENTITY_NAMES, type MemberNames } from '../peers/member-names.js';
 import type { MemberAddress, SavedSentinelState } from '../state/observed-state.js';
+import { replaceFileOnDisk } from './durable-files.js';
 
 /**
  * Reads the state that the Sentinel saved on the volume. The saved master address is mapped to the current address of
@@ -51,4 +52,21 @@ export async function removeTemporaryFiles(dataDir: string): Promise<void> {
   for (const name of await readdir(dir)) {
     if (/^sentinel\.conf[-.].+/.test(name)) await rm(join(dir, name), { force: true });
   }
+}
+
+/** Durably replaces `sentinel.conf`, and the list of the servers that its addresses refer to. */
+export async function writeSentinelFiles(
+  dataDir: string,
+  config: string,
+  servers: readonly MemberAddress[],
+): Promise<void> {
+  await Promise.all([
+    replaceFileOnDisk(join(dataDir, 'sentinel', 'sentinel.conf'), config),
+    replaceFileOnDisk(serverAddressesPath(dataDir), formatServerAddresses(servers)),
+  ]);
+}
+
+/** Lists each server's ordinal and address. Addresses change when Services are recreated, but ordinals do not. */
+function formatServerAddresses(servers: readonly MemberAddress[]): string {
+  return servers.map((address, ordinal) => `${ordinal} ${address}\n`).join('');
 }

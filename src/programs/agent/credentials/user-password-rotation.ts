@@ -1,0 +1,94 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
+import type { AgentContext } from '../agent-context.js';
+import type { SocketTransport } from '../engine/transport.js';
+import { Periodic } from '../loop/drive/periodic.js';
+import { errorEvent, event } from '../state/events.js';
+import type { Accounts } from './accounts.js';
+import type { PasswordProcess } from './decide/password.js';
+import { linkTo, processesOf } from './password-rotation.js';
+import type { UserPasswords } from './user-passwords.js';
+
+/** The interval at which the users' mounted Secrets are read. */
+const SECRET_POLL_MS = 1000;
+/**
+ * Updates this pod's server and Sentinel when the password in a user's own Secret changes. Both then accept the new and
+ * the previous password. The pod never logs in as such a user, so it has no login of its own to switch.
+ */
+export class UserPasswordRotation {
+  private readonly schedule = new Periodic(SECRET_POLL_MS);
+  /** The users whose current passwords the server or the Sentinel has not yet acknowledged. */
+  private readonly pending: Readonly<Record<PasswordProcess, Set<string>>> = { server: new Set(), sentinel: new Set() };
+  private readonly faults = new Map<string, string | undefined>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly userPasswords: UserPasswords,
+    private readonly accounts: Accounts,
+    private readonly transport: SocketTransport,
+  ) {
+    this.poll();
+  }
+
+  /** The rotation state, by user. */
+  get states(): Readonly<Record<string, PasswordStatus>> {
+    return Object.fromEntries(this.userPasswords.users.map((user) => [user, this.stateOf(user)]));
+  }
+
+  /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
+  tick(now: number): number {
+    if (this.schedule.startIfDue(now)) {
+      this.poll();
+      for (const part of processesOf(this.context.plan)) this.apply(part);
+    }
+    return this.schedule.due;
+  }
+
+  private stateOf(user: string): PasswordStatus {
+    const count = this.userPasswords.hashesOf(user).length;
+    if (count === 0) return { state: 'missing', text: 'no password' };
+    if (count === 1) return { state: 'stable', text: 'one password' };
+    const isPending = processesOf(this.context.plan).some((part) => this.pending[part].has(user));
+    return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
+  }
+
+  private poll(): void {
+    const { log, settings } = this.context;
+    try {
+      for (const { user, changed, fault } of this.userPasswords.refresh()) {
+        this.logProblem(user, fault);
+        if (!changed) continue;
+        for (const part of processesOf(this.context.plan)) this.pending[part].add(user);
+        if (this.userPasswords.hashesOf(user).length > 1)
+          log(event('user-password-changed', { user, accepted: 'both' }));
+      }
+    } catch {
+      log(
+        errorEvent(
+          `volume: the passwords in ${settings.passwordsDir} cannot be written, so the previous passwords stay in use`,
+        ),
+      );
+    }
+  }
+
+  /** Logs each problem once. */
+  private logProblem(user: string, fault: string | undefined): void {
+    if (this.faults.get(user) === fault) return;
+    this.faults.set(user, fault);
+    if (fault === undefined) return;
+    const rest =
+      this.userPasswords.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
+    this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
+  }
+
+  /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
+  private apply(part: PasswordProcess): void {
+    const link = linkTo(this.transport, this.context.plan, part);
+    for (const user of this.pending[part]) {
+      const command = this.accounts.userPasswordCommand(user);
+      void link?.request(command).then(({ kind }) => {
+        if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
+          this.pending[part].delete(user);
+      });
+    }
+  }
+}

@@ -1,0 +1,41 @@
+import { request } from 'node:http';
+import { GATEWAY_HEARTBEAT_PATH, GATEWAY_SILENCE_MS } from '../../../contract/relay.js';
+import type { Address } from '../../../redis/endpoint.js';
+import type { AgentContext } from '../agent-context.js';
+
+const RECONNECT_MS = 250;
+/**
+ * How long a gateway may take to start after the agent. Until then, it is assumed to be about to serve, so a dead
+ * gateway stops writes for this long after a restart of the agent.
+ */
+const STARTUP_MS = 3000;
+
+/** Monitors the pod's gateway through one open HTTP response, on which the gateway sends a heartbeat every second. */
+export class GatewayMonitor {
+  /** The time from which the gateway counts as down unless a heartbeat arrives, on the agent's clock. */
+  downAt: number;
+
+  constructor(
+    private readonly context: Pick<AgentContext, 'clock' | 'changed'>,
+    private readonly address: Address,
+  ) {
+    this.downAt = context.clock.now() + STARTUP_MS;
+    this.connect();
+  }
+
+  private connect(): void {
+    request({ ...this.address, path: GATEWAY_HEARTBEAT_PATH, method: 'POST', agent: false }, (response) => {
+      response.on('data', () => this.expireIn(GATEWAY_SILENCE_MS)).once('close', () => this.expireIn(0));
+    })
+      .on('error', () => {})
+      .once('close', () => setTimeout(() => this.connect(), RECONNECT_MS).unref())
+      .end();
+  }
+
+  private expireIn(ms: number): void {
+    const now = this.context.clock.now();
+    const wasDown = now >= this.downAt;
+    this.downAt = now + ms;
+    if (wasDown || ms === 0) this.context.changed();
+  }
+}

@@ -1,0 +1,107 @@
+import { RELAY_MASTER_PORT } from '../../../contract/ports.js';
+import { isList } from '../../../redis/outcome.js';
+import { reportedAddress } from '../../../redis/sentinel.js';
+import type { AgentContext } from '../agent-context.js';
+import { loginOf } from '../credentials/accounts.js';
+import type { SentinelConnections } from '../engine/sentinel-connections.js';
+import type { MutableSentinelState } from '../loop/drive/transport.js';
+import type { MemberAddress } from '../state/observed-state.js';
+
+/** The timeout for commands that make a Sentinel save its configuration file. */
+const ANNOUNCE_TIMEOUT_MS = 2000;
+/** The epoch in a vote request that only reads a Sentinel's last vote. A Sentinel never votes in epoch 0. */
+const NO_EPOCH = 0;
+/** The run ID in a vote request that only reads a Sentinel's last vote. Any value except `*` works. */
+const NO_CANDIDATE = 'none';
+
+/** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
+export class SentinelOrders {
+  constructor(
+    private readonly context: AgentContext,
+    private readonly sentinels: SentinelConnections,
+    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
+    private readonly agentId: string,
+  ) {}
+
+  /**
+   * Asks every Sentinel to vote for this agent as the leader of a failover, and stores the votes in the observed state.
+   */
+  requestVotes(epoch: number, number: number): void {
+    this.askForLeader(epoch, this.agentId, number);
+  }
+
+  readVotes(number: number): void {
+    this.askForLeader(NO_EPOCH, NO_CANDIDATE, number);
+  }
+
+  /**
+   * Announces a master and its epoch to all Sentinels, using the hello message that Sentinels send to each other. Each
+   * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
+   */
+  announce(master: MemberAddress, epoch: number): void {
+    const { plan } = this.context;
+    const nearest = plan.sentinels.indexOf(plan.nearest);
+    for (const [ordinal, address] of plan.sentinels.entries()) {
+      const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
+      void this.sendHello(address, sender, master, epoch);
+    }
+  }
+
+  setDownAfter(ms: number): void {
+    const { settings, plan } = this.context;
+    const command = ['SENTINEL', 'SET', settings.masterName, 'down-after-milliseconds', String(ms)];
+    void this.sentinels.link(plan.nearest)?.request(command);
+  }
+
+  /**
+   * Makes the local Sentinel reconnect by setting its passwords again. Sentinel resets its connections even if the
+   * passwords are unchanged.
+   */
+  reconnect(): void {
+    const { settings, plan, passwords, sentinelPasswords } = this.context;
+    const login = (password?: string) => loginOf(settings, 'sentinel', password).password ?? '';
+    // One command resets the connections to the Sentinels, and the other those to the servers. An empty password means
+    // none.
+    const toSentinels = ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login(sentinelPasswords.used)];
+    const toServers = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', login(passwords.used)];
+    void this.sentinels.link(plan.nearest)?.runAll([toSentinels, toServers]);
+  }
+
+  private askForLeader(epoch: number, id: string, order: number): void {
+    const { settings, plan, changed } = this.context;
+    for (const address of plan.sentinels) {
+      // A Sentinel votes only if the request names the master that it monitors.
+      const view = this.seen.get(address)?.view;
+      const master = view?.monitored ?? view?.master ?? plan.me;
+      const ask = async (port: number): Promise<void> => {
+        const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
+        const reply = await this.sentinels.link(address)?.replyTo(command, ANNOUNCE_TIMEOUT_MS);
+        const [, leader, leaderEpoch] = reply && isList(reply) ? reply : [];
+        // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
+        // relay's port instead of the monitored one.
+        if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
+        const seen = this.seen.get(address);
+        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
+        changed();
+      };
+      void ask(this.sentinels.reportedBy(address).port || settings.redisPort);
+    }
+  }
+
+  /**
+   * Sends a Sentinel hello message to the recipient `to`. The message contains host names if the recipient uses host
+   * names, and IP addresses otherwise. The form matters because the recipient passes these addresses on to clients.
+   */
+  private async sendHello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): Promise<void> {
+    const { settings, plan, memberNames } = this.context;
+    const { masterName, redisPort, sentinelPort, tls } = settings;
+    const link = this.sentinels.link(to);
+    // During a TLS transition, the recipient may have restarted with the other form since this agent last polled it.
+    const reply = tls?.transition && (await link?.replyTo(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]));
+    const reported = reportedAddress(reply ?? null)?.host ?? this.sentinels.reportedBy(to).master;
+    const host = memberNames.like(reported, plan.sentinels[sender] as MemberAddress);
+    const from = [host, sentinelPort, plan.sentinelIds[sender], epoch];
+    const message = [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
+    await link?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
+  }
+}

@@ -1,0 +1,75 @@
+import { statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { ReplicationPosition } from '../../../redis/info.js';
+import { readText } from '../common/files.js';
+import { restartNotePath } from '../config/paths.js';
+import type { VolumeData } from '../state/observed-state.js';
+import { AOF_DIR } from './append-only.js';
+import { checkData, type DataSource, fingerprintOf, SNAPSHOT } from './data-files.js';
+import { formatChecked, parseChecked, replaceFileOnDisk, setFlagFile } from './durable-files.js';
+import { disk } from './file-system.js';
+
+// The file in which a stopping pod's agent records whether `dump.rdb` has exactly the data of the AOF. Any other `dump.rdb`
+// may be older. A server that resumed from an older snapshot would report a position below writes that it has confirmed.
+
+interface RestartNote {
+  /** The server's position shortly before it saved the snapshot. */
+  readonly position?: ReplicationPosition;
+  /** The fingerprint of the snapshot and the AOF after the server's exit. */
+  readonly files?: string;
+  /** The reason why there is no snapshot. */
+  readonly reason?: string;
+}
+
+/** Records that `dump.rdb` has exactly the data of the AOF. The server must have exited. */
+export async function noteSnapshot(dataDir: string, position: ReplicationPosition): Promise<void> {
+  await write(dataDir, { position, files: await fingerprint(dataDir) });
+}
+
+/** Deletes the old snapshot of a server that has an AOF, and returns the volume's free bytes. */
+export async function makeRoomForSnapshot(dataDir: string): Promise<number> {
+  const folder = join(dataDir, 'redis');
+  // The AOF is newer than this file, which the snapshot would replace anyway.
+  await disk.rm(join(folder, SNAPSHOT), { force: true });
+  const { bavail, bsize } = await statfs(folder);
+  return bavail * bsize;
+}
+
+/** Records why the stopping server leaves no snapshot, so that the next pod can log the reason. */
+export function noteNoSnapshot(dataDir: string, reason: string): Promise<void> {
+  return write(dataDir, { reason });
+}
+
+/** Durably removes the note. No server may start before that, because its writes make the snapshot outdated. */
+export async function removeRestartNote(dataDir: string): Promise<void> {
+  if (disk.existsSync(restartNotePath(dataDir))) await setFlagFile(restartNotePath(dataDir), false);
+}
+
+/**
+ * Returns the position of the snapshot if a server may start from it, or else the reason why not.
+ * @param version the engine's `--version` line
+ */
+export async function checkSnapshot(
+  dataDir: string,
+  version: string,
+): Promise<Pick<VolumeData, 'snapshot' | 'whyNoSnapshot'>> {
+  const { position, files, reason }: RestartNote = parseChecked(readText(restartNotePath(dataDir))) ?? {};
+  if (!position) return { whyNoSnapshot: reason };
+  if (files !== (await fingerprint(dataDir).catch(() => '')))
+    return { whyNoSnapshot: 'the data files have changed since the server stopped' };
+  const { fault } = await checkData(snapshotIn(dataDir), version);
+  return fault === undefined ? { snapshot: position } : { whyNoSnapshot: 'this engine cannot read the snapshot' };
+}
+
+function write(dataDir: string, note: RestartNote): Promise<void> {
+  return replaceFileOnDisk(restartNotePath(dataDir), formatChecked(note));
+}
+
+async function fingerprint(dataDir: string): Promise<string> {
+  const aof = await fingerprintOf({ format: 'append-only', path: join(dataDir, 'redis', AOF_DIR) });
+  return `${await fingerprintOf(snapshotIn(dataDir))} ${aof}`;
+}
+
+function snapshotIn(dataDir: string): DataSource {
+  return { format: 'snapshot', path: join(dataDir, 'redis', SNAPSHOT) };
+}
