@@ -74,9 +74,9 @@ export class LocalPod {
   }
 
   /** Prepares the volumes and starts all containers, without waiting for startup probes. */
-  start(): void {
+  start(directives: readonly string[] = []): void {
     if (this.running) throw new Error(`pod '${this.name}' is already running`);
-    this.files.prepare();
+    this.files.prepare(directives);
     for (const container of this.containers) container.start();
   }
 
@@ -266,8 +266,8 @@ export class PodFiles {
     private readonly modules: Modules,
   ) {}
 
-  /** Creates missing PVC folders and rebuilds all other volumes. */
-  prepare(): void {
+  /** Creates missing PVC folders and rebuilds all other volumes. Appends `directives` to redis.conf. */
+  prepare(directives: readonly string[] = []): void {
     for (const claim of this.plan.claims) mkdirSync(this.path(claim), { recursive: true, mode: 0o700 });
     for (const volume of this.plan.spec.volumes ?? []) {
       rmSync(this.path(volume.name), { recursive: true, force: true });
@@ -275,7 +275,9 @@ export class PodFiles {
       for (const [file, content] of this.filesOf(volume)) {
         const path = join(this.path(volume.name), file);
         mkdirSync(dirname(path), { recursive: true });
-        writeFileSync(path, content, { mode: 0o444 });
+        const complete =
+          file === SERVER_CONFIGURATION ? content + directives.map((line) => `\n${line}\n`).join('') : content;
+        writeFileSync(path, complete, { mode: 0o444 });
       }
     }
   }

@@ -158,10 +158,13 @@ export class Rehearsal {
     return this.binaries.version;
   }
 
-  /** Starts the given pods, or all pods, without waiting for them to become ready. */
-  start(pods: readonly string[] = this.pods): void {
+  /**
+   * Starts the given pods, or all pods, without waiting for them to become ready.
+   * @param directives lines to append to redis.conf, which last until the pod's next start
+   */
+  start(pods: readonly string[] = this.pods, directives: readonly string[] = []): void {
     if (this.closed) throw new Error(`the rehearsal of '${this.topology}' is closed. Create a new one`);
-    for (const name of pods) this.pod(name).start();
+    for (const name of pods) this.pod(name).start(directives);
   }
 
   /**

@@ -7,7 +7,7 @@ import { within } from '../../../src/redis/timer.js';
 import { jobOptions } from '../../integration/restore/job-options.js';
 import { foreignBackup } from '../../integration/restore/support.js';
 import { populate } from '../../integration/topology/support/data.js';
-import { addToConfiguration, onVolume } from '../../integration/topology/support/volume.js';
+import { onVolume } from '../../integration/topology/support/volume.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import type { Machines } from '../../support/machines/machines.js';
 
@@ -51,9 +51,9 @@ export const ACTIVITIES = {
   },
   resume: {
     async start(rehearsal, replica) {
-      await rehearsal.replacePod(replica);
+      await rehearsal.deletePod(replica);
       const delays = [`key-load-delay ${KEY_DELAY}`, `rdb-key-save-delay ${KEY_DELAY}`];
-      addToConfiguration(rehearsal, replica, [...delays, 'loading-process-events-interval-bytes 1024'].join('\n'));
+      rehearsal.start([replica], [...delays, 'loading-process-events-interval-bytes 1024']);
     },
     async isUnderWay({ view }, replica) {
       const info = await view.info(replica, 'persistence');

@@ -19,6 +19,7 @@ import {
   server,
   stall,
   until,
+  untilWaitsFail,
 } from './relayed-servers.js';
 
 const MIB = 2 ** 20;
@@ -27,11 +28,9 @@ const busyFor = (ms: number) => `
   local stop = now() + ${ms * 1000}
   while now() < stop do end`;
 
-const isPending = (reply: Promise<unknown>) => Promise.race([reply.then(() => false), sleep(150, true)]);
-
 describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the relay with %s', (_, program) => {
   it('holds writes and reads until a peer has confirmed, and ignores other replicas', async () => {
-    const { master, replica, connection, client } = await relayedMaster(program);
+    const { master, replica, connection, client, isHeld } = await relayedMaster(program);
     const archive = await replicaOf(master, 'archive');
     const reader = client();
     await reader.ready;
@@ -39,7 +38,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     const write = connection.send(['SET', 'key', 'new']);
     await until(async () => expect(await archive.ask('GET', 'key')).toBe('new'));
     const read = reader.send(['GET', 'key']);
-    expect(await isPending(Promise.race([write, read]))).toBe(true);
+    expect(await isHeld(Promise.race([write, read]), { bytes: '+OK\r\n$3\r\nnew\r\n'.length })).toBe(true);
     await resume(replica);
     expect([await write, await read]).toMatchObject([{ reply: 'OK' }, { reply: 'new' }]);
   });
@@ -141,27 +140,27 @@ describe('the relay', () => {
   });
 
   it('holds the reply to a write that is sent together with a login', async () => {
-    const { replica, ports } = await relayedMaster();
+    const { replica, ports, isHeld } = await relayedMaster();
     const socket = connect({ host, port: ports.master });
     onTestFinished(() => void socket.destroy());
     socket.write(encode(['AUTH', 'secret']));
     await once(socket, 'data');
     await stall(replica);
     socket.write(encode(['AUTH', 'secret']) + encode(['INCR', 'counter']));
-    expect(await isPending(once(socket, 'data'))).toBe(true);
+    expect(await isHeld(once(socket, 'data'))).toBe(true);
   });
 
   it('holds a read even if the peer has acknowledged the whole stream, because the peer may have left', async () => {
-    const { master, replica, connection } = await relayedMaster();
+    const { master, replica, connection, isHeld } = await relayedMaster();
     await until(async () =>
       expect(await master.ask('INFO', 'replication')).toMatch(/,offset=(\d+),.*master_repl_offset:\1\r/s),
     );
     await stall(replica);
-    expect(await connection.send(['GET', 'key'], 500)).toMatchObject({ kind: 'silent' });
+    expect(await isHeld(connection.send(['GET', 'key']))).toBe(true);
   });
 
   it('delivers a large message to 1,000 subscribers within its buffer limit', async () => {
-    const { replica, connection, client, reasons, heldBytes } = await relayedMaster();
+    const { replica, connection, client, reasons, heldBytes, isHeld } = await relayedMaster();
     const message = 'x'.repeat(50 * 1024);
     let served = 0;
     const onPush = (push: readonly Reply[]) => push[2] === message && served++;
@@ -170,7 +169,7 @@ describe('the relay', () => {
     await stall(replica);
     const published = connection.send(['PUBLISH', 'news', message]);
     await until(() => expect(heldBytes()).toBeGreaterThan(BUFFER_BYTES / 2));
-    expect(await isPending(published)).toBe(true);
+    expect(await isHeld(published)).toBe(true);
     expect(heldBytes()).toBeLessThan(BUFFER_BYTES + 1000 * 2048);
     await resume(replica);
     await until(() => expect([served, reasons(), heldBytes()]).toEqual([1000, [], 0]));
@@ -179,19 +178,19 @@ describe('the relay', () => {
   it('delivers the held replies of a crashed master only if the new master has confirmed their data', async () => {
     const master = await server();
     const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
-    const { client, ports, heldBytes } = await relayTo(master, { required: 2 });
+    const { client, ports, heldBytes, isHeld } = await relayTo(master, { required: 2 });
     await relayTo(heir, {}, PEER_A, ports.read);
     const connection = client();
     await connection.ready;
     await stall(other);
     const inherited = connection.send(['SET', 'key', 'inherited']);
     await until(async () => expect([await heir.ask('GET', 'key'), heldBytes()]).toEqual(['inherited', 5]));
-    expect(await isPending(inherited)).toBe(true);
+    expect(await isHeld(inherited)).toBe(true);
     await heir.ask('REPLICAOF', 'NO', 'ONE');
     const lost = connection.send(['SET', 'key', 'lost']);
     await until(() => expect(heldBytes()).toBe(10));
     await master.end();
-    expect(await isPending(inherited)).toBe(true);
+    expect(await isHeld(inherited, { master: heir })).toBe(true);
     await resume(other);
     await other.ask('REPLICAOF', host, String(heir.port));
     expect([await inherited, await lost]).toMatchObject([{ reply: 'OK' }, { kind: 'refused' }]);
@@ -200,11 +199,12 @@ describe('the relay', () => {
   it('needs two peers if two are required', async () => {
     const master = await server();
     const [, second] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
-    const connection = (await relayTo(master, { required: 2 })).client();
+    const { client, isHeld } = await relayTo(master, { required: 2 });
+    const connection = client();
     await connection.ready;
     await stall(second);
     const write = connection.send(['SET', 'key', '1']);
-    expect(await isPending(write)).toBe(true);
+    expect(await isHeld(write)).toBe(true);
     await resume(second);
     expect(await write).toMatchObject({ reply: 'OK' });
   });
@@ -256,13 +256,13 @@ describe('the relay', () => {
   });
 
   it('stops reading from the server while replies are held, and loses no byte', async () => {
-    const { master, replica, connection, heldBytes } = await relayedMaster();
+    const { master, replica, connection, heldBytes, isHeld } = await relayedMaster();
     await master.ask('SETRANGE', 'large', String(MIB / 2 - 1), 'x');
     await connection.send(['PING']);
     await stall(replica);
     const replies = Promise.all(Array.from({ length: 40 }, () => connection.send(['GET', 'large'])));
     await until(() => expect(heldBytes()).toBeGreaterThan(MIB - 2048));
-    expect(await isPending(replies)).toBe(true);
+    expect(await isHeld(replies)).toBe(true);
     expect(heldBytes()).toBeLessThan(1.1 * MIB);
     await resume(replica);
     expect((await replies).map((one) => one.kind === 'reply' && String(one.reply).length)).toEqual(
@@ -358,7 +358,7 @@ describe('the relay', () => {
     await stall(replica);
     const drained = relay.drain();
     const write = connection.send(['SET', 'key', 'late']);
-    await sleep(400);
+    await untilWaitsFail(master);
     await resume(replica);
     await drained;
     expect(await master.ask('EXISTS', 'key')).toBe(0);

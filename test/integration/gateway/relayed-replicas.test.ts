@@ -13,7 +13,17 @@ import { temporary } from '../../support/agent/engine.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
-import { host, PEER_A, relayedMaster, relayTo, replicaOf, server, stall, until } from './relayed-servers.js';
+import {
+  host,
+  PEER_A,
+  relayedMaster,
+  relayTo,
+  replicaOf,
+  server,
+  stall,
+  until,
+  untilWaitsFail,
+} from './relayed-servers.js';
 
 /** Starts a Sentinel that reconfigures a false replica after 0.4 s instead of 8 s. Returns a query for its replicas. */
 async function startSentinel(master: PlainServer, masterHost: string) {
@@ -92,7 +102,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     await stall(replica);
     monitor.write(encode(['RESET']) + encode(['AUTH', 'secret']) + encode(['INCRBY', 'counter', '77']));
     await until(async () => expect(await master.ask('GET', 'counter')).toBe('77'));
-    await sleep(300);
+    await untilWaitsFail(master, () => received.includes(':77\r\n'));
     expect(received).not.toContain(':77\r\n');
   });
 });

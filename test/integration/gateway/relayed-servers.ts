@@ -33,12 +33,18 @@ export async function replicaOf(master: PlainServer, name: string): Promise<Plai
 export const stall = (replica: PlainServer) => replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
 export const resume = (replica: PlainServer) => replica.ask('CLIENT', 'UNPAUSE');
 
-export async function relayTo(
-  { port }: PlainServer,
-  access: Partial<RelayAccess> = {},
-  bind = host,
-  readPort?: number,
-) {
+/** Returns once the relay of `master` has several times waited for its replicas in vain, or once `isOver` is true. */
+export async function untilWaitsFail(master: PlainServer, isOver = () => false): Promise<void> {
+  const waits = async () => {
+    const counts = String(await master.ask('INFO', 'commandstats')).match(/(?<=^cmdstat_wait(aof)?:calls=)\d+/gm);
+    return (counts ?? []).map(Number).reduce((sum, count) => sum + count, 0);
+  };
+  // A confirmation that succeeds takes two waits, and an earlier one may still be running.
+  const enough = (await waits()) + 5;
+  await until(async () => isOver() || expect(await waits()).toBeGreaterThanOrEqual(enough));
+}
+
+export async function relayTo(own: PlainServer, access: Partial<RelayAccess> = {}, bind = host, readPort?: number) {
   const folder = mkdtempSync(join(tmpdir(), 'relay-'));
   const accessFile = join(folder, 'relay.json');
   const defaults: RelayAccess = { password: 'secret', peers: [PEER_A, PEER_B], required: 1, timeoutMs: 20_000 };
@@ -46,7 +52,7 @@ export async function relayTo(
   const ports = { master: await freePort(), read: readPort ?? (await freePort()) };
   const events: RelayEvent[] = [];
   const relay = await startRelay(
-    { server: { host, port }, host: bind, ports, accessFile, bufferBytes: BUFFER_BYTES },
+    { server: { host, port: own.port }, host: bind, ports, accessFile, bufferBytes: BUFFER_BYTES },
     (event) => events.push(event),
   );
   onTestFinished(() => {
@@ -57,7 +63,20 @@ export async function relayTo(
     Connection.open({ host, port: ports[role], password: 'secret', connectTimeoutMs: 20_000 }, options);
   const metric = (name: string) => relay.metrics().find((family) => family.name === name)?.samples[0]?.[1] ?? 0;
   const reasons = () => events.map(({ reason }) => reason);
-  return { relay, ports, client, reasons, heldBytes: () => metric('relay_held_bytes') };
+  const heldBytes = () => metric('relay_held_bytes');
+  /**
+   * Whether the relay keeps `reply` back after it has read `bytes` of replies and tried to confirm them on `master`.
+   * Silence would prove nothing, because a busy machine also delays a reply that was released.
+   */
+  const isHeld = async (reply: Promise<unknown>, { bytes = 1, master = own } = {}) => {
+    const delivered = vi.fn();
+    reply.then(delivered, delivered);
+    const isDelivered = () => delivered.mock.calls.length > 0;
+    await until(() => isDelivered() || expect(heldBytes()).toBeGreaterThanOrEqual(bytes));
+    await untilWaitsFail(master, isDelivered);
+    return !isDelivered() && heldBytes() >= bytes;
+  };
+  return { relay, ports, client, reasons, heldBytes, isHeld };
 }
 
 export async function relayedMaster(program?: Program, access?: Partial<RelayAccess>) {

@@ -5,7 +5,6 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { addToConfiguration } from './support/volume.js';
 
 it('promotes another server after the timeout if the last master dies permanently while loading', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
@@ -14,12 +13,9 @@ it('promotes another server after the timeout if the last master dies permanentl
   await fill(rehearsal, master);
   await sleep(1500); // Wait for a mark after the last write.
   await crashAll(rehearsal);
-  // No election is possible without the other pods, so the server cannot start before its configuration is changed.
-  rehearsal.start([master]);
   // Loading 5,000 keys at 10 ms each takes much longer than the other pods' startup. The server handles requests every
   // few keys.
-  addToConfiguration(rehearsal, master, 'key-load-delay 10000');
-  addToConfiguration(rehearsal, master, 'loading-process-events-interval-bytes 1024');
+  rehearsal.start([master], ['key-load-delay 10000', 'loading-process-events-interval-bytes 1024']);
   rehearsal.start(rehearsal.servers.filter((pod) => pod !== master));
   await rehearsal.until(
     async () => (await rehearsal.view.info(master, 'persistence')).loading === '1',

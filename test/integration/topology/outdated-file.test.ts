@@ -7,7 +7,7 @@ import { untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { addToConfiguration, onVolume } from './support/volume.js';
+import { onVolume } from './support/volume.js';
 
 it('strict does not count a replica that crashed before persisting a full sync, and loses nothing when the master returns', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
@@ -20,8 +20,7 @@ it('strict does not count a replica that crashed before persisting a full sync, 
 
   // A restarted replica always needs a full sync. Writing it to the AOF then takes 0.2 s for each of the 100 keys.
   await rehearsal.crashPod(copied);
-  rehearsal.start([copied]);
-  addToConfiguration(rehearsal, copied, 'rdb-key-save-delay 200000');
+  rehearsal.start([copied], ['rdb-key-save-delay 200000']);
   await rehearsal.until(noted, 'the copy is not noted');
   expect(await rehearsal.healthy()).toBe(master);
   expect((await rehearsal.view.info(copied, 'persistence')).aof_rewrite_in_progress).toBe('1');

@@ -6,7 +6,6 @@ import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
-import { addToConfiguration } from './support/volume.js';
 
 it('moves the master at most twice in a rolling restart, and loses nothing', async () => {
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
@@ -38,10 +37,7 @@ it('keeps the only replica running until another is in sync', { tags: 'long' }, 
 it('switches over even if the master has reached maxclients', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed();
   // The limit leaves room for the agent, the replicas and the Sentinels. The test fills the remaining slots.
-  for (const pod of rehearsal.servers) {
-    rehearsal.start([pod]);
-    addToConfiguration(rehearsal, pod, 'maxclients 60');
-  }
+  rehearsal.start(rehearsal.servers, ['maxclients 60']);
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
   const fillers = await Promise.all(

@@ -15,14 +15,7 @@ import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import {
-  addToConfiguration,
-  appendOnlyFile,
-  canMount,
-  mountSmall,
-  onVolume,
-  overwriteMiddle,
-} from './support/volume.js';
+import { appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle } from './support/volume.js';
 
 const TIMEOUT_MS = 180_000;
 const LONG = { timeout: TIMEOUT_MS };
@@ -62,8 +55,7 @@ async function fullSyncs(rehearsal: Rehearsal, master: string): Promise<number> 
 
 /** Starts a pod whose server takes 30 ms for each key that it loads, so that a test can act before it has synced. */
 async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
-  rehearsal.start([pod]);
-  addToConfiguration(rehearsal, pod, 'key-load-delay 30000\nloading-process-events-interval-bytes 1024');
+  rehearsal.start([pod], ['key-load-delay 30000', 'loading-process-events-interval-bytes 1024']);
   await untilLogged(rehearsal, 'loads=snapshot', [pod]);
 }
 

@@ -1,15 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -61,13 +51,6 @@ export function setRdbVersion(path: string, version: string): string {
   bytes.write(version, 5, 'latin1');
   writeFileSync(path, bytes);
   return before;
-}
-
-/** Appends a line to a pod's redis.conf. Call it immediately after starting the pod. */
-export function addToConfiguration(rehearsal: Rehearsal, pod: string, line: string): void {
-  const path = join(rehearsal.folder, pod, 'volumes/config/redis.conf');
-  if (!existsSync(path)) throw new Error(`${path} is not there`);
-  appendFileSync(path, `\n${line}\n`);
 }
 
 /** Whether this process may mount a tmpfs. */
