@@ -5,7 +5,8 @@ import { program, withCommandName } from './program.js';
 import { EXIT, Interrupted, PROGRAM, UsageError } from './shared/command.js';
 import { colored, printError, printJson } from './shared/terminal.js';
 
-void main(process.argv.slice(2));
+/** Resolves when the command has finished. Tests that run the CLI in their own process wait for it. */
+export const finished = main(process.argv.slice(2));
 
 /** Runs the CLI. Sets `exitCode` instead of calling `process.exit()`, so that pending output is flushed. */
 async function main(words: readonly string[]): Promise<void> {

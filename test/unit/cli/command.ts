@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { callSync } from './support/call.js';
 
 export const HOME = join(import.meta.dirname, '../../..');
 export const MAIN = join(HOME, 'build/main.js');
@@ -15,20 +16,22 @@ export interface Run {
   readonly stderr: string;
 }
 
-/** Runs the built CLI and waits for it to exit. */
+/**
+ * Runs the built CLI in this process, and waits for it to finish. It starts the real program instead if `env` or `node`
+ * is set, or if the command reads standard input or starts servers.
+ */
 export function run(
   words: readonly string[],
   options: { cwd?: string; env?: NodeJS.ProcessEnv; node?: string } = {},
 ): Run {
   if (!existsSync(MAIN)) throw new Error('build/main.js is not there; run: npm run build');
-  const { cwd = HOME, env = {}, node = process.execPath } = options;
+  const { cwd = HOME, node = process.execPath } = options;
   const { CDK8S_OUTDIR: _, ...inherited } = process.env;
-  const { status, stdout, stderr } = spawnSync(node, [...START, ...words], {
-    cwd,
-    // Version warnings depend on the date, so the tests use a fixed one.
-    env: { ...inherited, SOURCE_DATE_EPOCH: '1797552000', ...env },
-    encoding: 'utf8',
-  });
+  // Version warnings depend on the date, so the tests use a fixed one.
+  const env = { ...inherited, SOURCE_DATE_EPOCH: '1797552000', ...options.env };
+  const needsProcess = options.env || options.node || words[0] === 'rehearse' || words.includes('-');
+  if (!needsProcess) return callSync(words, cwd, env);
+  const { status, stdout, stderr } = spawnSync(node, [...START, ...words], { cwd, env, encoding: 'utf8' });
   return { status, stdout, stderr };
 }
 

@@ -46,7 +46,7 @@ test.each<[string, Parameters<typeof run>[1]]>([
   ['in another time zone', { env: { TZ: 'Asia/Kathmandu' } }],
   ['in another locale', { env: { LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } }],
   ['with other Node.js options', { env: { NODE_OPTIONS: '--max-old-space-size=512' } }],
-  ['in a second run', {}],
+  ['in another process', { node: process.execPath }],
 ])('the output is byte-identical %s', (_, options) => {
   expect(synth(options)).toEqual(reference());
 });
@@ -54,10 +54,14 @@ test.each<[string, Parameters<typeof run>[1]]>([
 /** Paths of other Node.js executables, separated by colons. */
 const OTHER_NODES = (process.env.OTHER_NODES ?? '').split(':').filter((path) => path !== '');
 
-test.skipIf(OTHER_NODES.length === 0)('the output is byte-identical with the Node.js versions in OTHER_NODES', () => {
-  const expected = reference();
-  for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
-});
+test.skipIf(OTHER_NODES.length === 0)(
+  'the output is byte-identical with the Node.js versions in OTHER_NODES',
+  { tags: 'slow' },
+  () => {
+    const expected = reference();
+    for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
+  },
+);
 
 test.each(TOPOLOGIES)('the output for %s is byte-identical with the library in a cdk8s app', (name) => {
   const file = join(HOME, `charts/${name}.yaml`);

@@ -7,7 +7,14 @@ export function objectsOf(text: string) {
   return topologyManifest(parseTopology('cache.yaml', text || 'memory: 1Gi')).objects;
 }
 
-/** Compares two versions of a topology file. */
+const comparisons = new Map<string, Comparison>();
+
+/** Compares two versions of a topology file. The result is cached, because several tests check each edit. */
 export function changed(before: string, after: string): Comparison {
-  return compare({ topology: 'cache', before: objectsOf(before), after: objectsOf(after), operand: 'cache.yaml' });
+  const key = JSON.stringify([before, after]);
+  const comparison =
+    comparisons.get(key) ??
+    compare({ topology: 'cache', before: objectsOf(before), after: objectsOf(after), operand: 'cache.yaml' });
+  comparisons.set(key, comparison);
+  return comparison;
 }

@@ -1,4 +1,4 @@
-// Loaded before the CLI by `--require`. The tests start the CLI hundreds of times, and half of each start is V8 compiling the same
+// Loaded before the CLI by `--require`. The tests start the CLI dozens of times, and half of each start is V8 compiling the same
 // files again. This does the job of NODE_COMPILE_CACHE, which Node.js 20 lacks. The cache is deleted with the test run's folder.
 const { existsSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folderWith, type Run, START } from '../command.js';
+import { call } from './call.js';
 
 interface Answer {
   readonly out?: string;
@@ -45,6 +46,7 @@ export class FakeKubectl {
     };
   }
 
+  /** Starts the real program, so that the test can send it signals. */
   start(...words: string[]) {
     const env = { ...process.env, ...this.environment };
     const child = spawn(process.execPath, [...START, ...words], { cwd: this.folder, env });
@@ -62,8 +64,9 @@ export class FakeKubectl {
     return { child, ended, printed: () => stdout };
   }
 
+  /** Runs the command and the fake kubectl in this process. */
   run(...words: string[]): Promise<Run> {
-    return this.start(...words).ended;
+    return call(words, this.folder, { ...process.env, ...this.environment });
   }
 
   /** Replaces the replies for later calls. */
