@@ -19,7 +19,7 @@ export function read(page: string): string {
   return readFileSync(join(root, page), 'utf8');
 }
 
-/** A fenced code block. `words` holds the words that follow the language on the opening fence. */
+/** A fenced code block, without the indentation of its list item. `words` holds the words that follow the language on the opening fence. */
 export interface Block {
   readonly page: string;
   /** The line number of the block's first content line, starting at 1. */
@@ -33,15 +33,16 @@ export interface Block {
 
 export function blocksOf(page: string): Block[] {
   const blocks: Block[] = [];
-  let open: { line: number; info: string; text: string[] } | undefined;
+  let open: { line: number; indent: string; info: string; text: string[] } | undefined;
   for (const [index, line] of read(page).split('\n').entries()) {
-    if (open && line === '```') {
+    const [fence, indent = '', info = ''] = /^( *)```(.*)/.exec(line) ?? [];
+    if (open && fence && indent === open.indent && info === '') {
       const [language = '', ...words] = open.info.split(' ');
       const place = `${page}:${open.line}`;
       blocks.push({ page, line: open.line, language, words, text: `${open.text.join('\n')}\n`, place });
       open = undefined;
-    } else if (open) open.text.push(line);
-    else if (line.startsWith('```')) open = { line: index + 2, info: line.slice(3), text: [] };
+    } else if (open) open.text.push(line.slice(open.indent.length));
+    else if (fence) open = { line: index + 2, indent, info, text: [] };
   }
   if (open) throw new Error(`${page}:${open.line - 1}: the block has no end`);
   return blocks;
@@ -51,7 +52,7 @@ export const BLOCKS: readonly Block[] = PAGES.flatMap(blocksOf);
 
 /** Returns the text of a page without its code blocks. */
 function proseOf(page: string): string {
-  return read(page).replace(/^```[\s\S]*?^```$/gm, '');
+  return read(page).replace(/^( *)```[\s\S]*?^\1```$/gm, '');
 }
 
 /** The anchors of a page: those that GitHub derives from its headings, and the explicit ones. */
