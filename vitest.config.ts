@@ -1,4 +1,6 @@
 // The mode selects the suite. Without one, Vitest runs the quick tier; see test/support/tiers.ts.
+// If paths are given, it also runs their slow tests.
+//   --mode quick     only the quick tier, even if paths are given
 //   --mode slow      the slow tier
 //   --mode long      the long tier, or a share of it with --shard
 //   --mode machines  rehearsals with sick disks, bad links, wrong clocks and power cuts; LONG=yes runs the whole matrix
@@ -8,9 +10,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { isLong } from './test/support/long.js';
-import { type Tier, tiersIn } from './test/support/tiers.js';
+import { TIERS, type Tier, tiersIn } from './test/support/tiers.js';
 import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
@@ -39,6 +41,11 @@ const SLOWEST = [
   'integration/backup/failures',
   'integration/agent/orders',
   'integration/bridge/switch',
+  'integration/topology/dashboard',
+  'integration/topology/proxy',
+  'integration/topology/users-tls',
+  'integration/topology/full-outage',
+  'integration/topology/uncertain',
   'integration/topology/durable',
   'integration/topology/crash',
   'integration/topology/password-change',
@@ -49,6 +56,7 @@ const SLOWEST = [
   'integration/topology/environment',
   'integration/topology/status',
   'integration/agent/driver',
+  'simulation/protocol/failover',
   'simulation/backups/model',
   'simulation/schedules',
   'simulation/sabotage',
@@ -92,27 +100,28 @@ function project(name: string, groupOrder: number, options: ProjectOptions): Tes
   return { plugins: [viteAssets()], test: { name, sequence: { groupOrder }, ...options } };
 }
 
-/** Returns the test files that have no test in `tier`. */
-function filesOutside(tier: Tier): string[] {
+/** Returns the test files that have no test in any of `tiers`. */
+function filesOutside(...tiers: Tier[]): string[] {
   const root = import.meta.dirname;
   return ['test', 'bench']
     .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
-    .filter((file) => file.endsWith('.test.ts') && !tiersIn(readFileSync(join(root, file), 'utf8')).includes(tier));
+    .filter((file) => file.endsWith('.test.ts'))
+    .filter((file) => !tiersIn(file, readFileSync(join(root, file), 'utf8')).some((tier) => tiers.includes(tier)));
 }
 
-function localSuite(tier: Tier | 'all'): TestUserConfig {
-  const hasLongTests = tier === 'long' || tier === 'all';
-  const exclude = tier === 'all' ? [] : filesOutside(tier);
-  const prefix = tier === 'slow' || tier === 'long' ? `${tier}-` : '';
+function localSuite(...tiers: Tier[]): TestUserConfig {
+  const hasLongTests = tiers.includes('long');
+  const exclude = filesOutside(...tiers);
+  const prefix = tiers.includes('quick') ? '' : `${tiers[0]}-`;
   const common: ProjectOptions = {
     testTimeout: 60_000,
     hookTimeout: 60_000,
     exclude,
-    tags: [{ name: 'slow' }, { name: 'long' }],
-    runner: tier === 'all' ? undefined : 'test/support/tier-runner.ts',
+    tags: TIERS.map((name) => ({ name })),
+    runner: 'test/support/tier-runner.ts',
     setupFiles: ['test/support/run-cleanup.ts'],
     // Extra CA certificates triple Node's start-up time, and only long tests contact a registry.
-    env: { TEST_TIER: tier, ...(!hasLongTests && { NODE_EXTRA_CA_CERTS: '' }) },
+    env: { TEST_TIERS: tiers.join(), ...(!hasLongTests && { NODE_EXTRA_CA_CERTS: '' }) },
     // Loading the library and cdk8s takes a second, so test files share workers. No test may leave global state changed.
     isolate: false,
   };
@@ -120,6 +129,7 @@ function localSuite(tier: Tier | 'all'): TestUserConfig {
   const waiting = { ...common, maxWorkers: 4 * availableParallelism() };
   return {
     globalSetup: 'test/support/global-setup.ts',
+    reporters: ['./test/support/brief-reporter.ts'],
     projects: [
       project(`${prefix}integration`, 1, {
         ...waiting,
@@ -149,7 +159,7 @@ function clusterSuite(): TestUserConfig {
     exclude,
     tags: [{ name: 'long' }],
     runner: hasLongTests ? undefined : 'test/support/tier-runner.ts',
-    env: { TEST_TIER: hasLongTests ? 'all' : 'quick' },
+    env: { TEST_TIERS: 'quick' },
   };
   return {
     globalSetup: 'test/e2e/cluster/support/global-setup.ts',
@@ -204,8 +214,10 @@ function suiteOf(mode: string): TestUserConfig {
   if (mode === 'machines') return machineSuite();
   if (mode === 'cluster') return clusterSuite();
   if (mode === 'faults') return faultSuite();
-  if (mode === 'slow' || mode === 'long') return localSuite(mode);
-  return localSuite(isLong ? 'all' : 'quick');
+  if (mode === 'quick' || mode === 'slow' || mode === 'long') return localSuite(mode);
+  if (isLong) return localSuite(...TIERS);
+  const { filter: paths } = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true });
+  return paths.length > 0 ? localSuite('quick', 'slow') : localSuite('quick');
 }
 
 export default defineConfig(({ mode }) => ({

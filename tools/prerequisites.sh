@@ -21,6 +21,7 @@ main() {
     return
   fi
   need busybox busybox busybox || say "busybox is missing: its tests fail; install the package busybox"
+  [ "$scope" = all ] || return 0
   want valkey-server valkey-server valkey
   want shellcheck shellcheck shellcheck
   want spin spin spin
@@ -66,12 +67,9 @@ has_package() {
   dpkg --status "$1" 2>/dev/null | grep -q '^Status: .* installed$'
 }
 
-# want PROGRAM APT_PACKAGE BREW_PACKAGE: checks for an optional program. To save time, it installs a missing program
-# only with `all`.
+# want PROGRAM APT_PACKAGE BREW_PACKAGE: installs an optional program, or reports that it is missing.
 want() {
-  have "$1" && return
-  if [ "$scope" = all ] && need "$@"; then return; fi
-  say "$1 is missing: its tests are skipped"
+  need "$@" || say "$1 is missing: its tests are skipped"
 }
 
 # want_package NAME APT_PACKAGE COMMAND…: like `want`, but for a library or module. COMMAND must succeed if the package
@@ -80,7 +78,7 @@ want_package() {
   name=$1 package=$2
   shift 2
   "$@" >/dev/null 2>&1 && return
-  if [ "$scope" = all ] && have apt-get; then apt_install "$package"; fi
+  if have apt-get; then apt_install "$package"; fi
   "$@" >/dev/null 2>&1 || say "$name is missing: its tests are skipped"
 }
 

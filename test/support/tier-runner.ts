@@ -2,7 +2,7 @@ import { type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest';
 import { tierOf } from './tiers.js';
 
 /**
- * Runs the tests of the tier that the project sets in TEST_TIER. Vitest's own tag filter reports all other tests as
+ * Runs the tests of the tiers that the project sets in TEST_TIERS. Vitest's own tag filter reports all other tests as
  * skipped, which would hide the few tests that are skipped because a program is missing.
  */
 export default class TierRunner extends TestRunner {
@@ -22,7 +22,7 @@ export default class TierRunner extends TestRunner {
 
   private ownTasks(tasks: RunnerTask[]): RunnerTask[] {
     return tasks.filter((task) => {
-      if (task.type === 'test') return tierOf(task.tags ?? []) === this.config.env.TEST_TIER;
+      if (task.type === 'test') return this.config.env.TEST_TIERS?.includes(tierOf(task.file.name, task.tags ?? []));
       task.tasks = this.ownTasks(task.tasks);
       return task.tasks.length > 0;
     });

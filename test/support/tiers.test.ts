@@ -13,7 +13,15 @@ it.each([
   ['slow tests, of which one is long', inFile('slow') + inTest('long'), ['slow', 'long']],
   ['only long tests', inFile('long') + inTest('slow'), ['long']],
 ])('finds the tiers of a file with %s', (_, source, tiers) => {
-  expect(tiersIn(source)).toEqual(tiers);
+  expect(tiersIn('test/unit/any.test.ts', source)).toEqual(tiers);
+});
+
+it.each([
+  ['no tag', '', ['slow']],
+  ['a quick test', inTest('quick'), ['slow', 'quick']],
+  ['only quick tests', inFile('quick'), ['quick']],
+])('finds the tiers of an integration test file with %s', (_, source, tiers) => {
+  expect(tiersIn('test/integration/any.test.ts', source)).toEqual(tiers);
 });
 
 it('every tag is a string literal, because no project would find a test with a computed tag', () => {
@@ -28,8 +36,8 @@ it("the test of each of the README's promises exists, and is in the quick tier",
   for (const [, file = '', name = ''] of rows) {
     const source = read(file);
     expect(source, file).toContain(name);
-    expect(tiersIn(source), file).toContain('quick');
+    expect(tiersIn(file, source), file).toContain('quick');
     const [options = ''] = source.slice(source.indexOf(name)).split('=>');
-    expect(tiersIn(options), name).toEqual(['quick']);
+    expect(tiersIn(file, options), name).toContain('quick');
   }
 });

@@ -50,6 +50,9 @@ export function esbuildAssets(allNotices = new Set()) {
   };
 }
 
+/** The bundled programs, by entry point. Each Vitest project has its own plugin, and they share these bundles. */
+const testPrograms = new Map();
+
 /** Creates the Vite plugin that provides the imports in src/assets.d.ts to the tests. */
 export function viteAssets() {
   return {
@@ -58,9 +61,14 @@ export function viteAssets() {
     resolveId(source) {
       return source.startsWith(PROGRAM) || source === DOCSTRINGS || source === VERSION ? `\0${source}` : null;
     },
+    watchChange() {
+      testPrograms.clear();
+    },
     async load(id) {
       if (id.startsWith(`\0${PROGRAM}`)) {
-        const { text, inputs } = await bundleProgram(id.slice(PROGRAM.length + 1));
+        const entry = id.slice(PROGRAM.length + 1);
+        if (!testPrograms.has(entry)) testPrograms.set(entry, bundleProgram(entry));
+        const { text, inputs } = await testPrograms.get(entry);
         for (const input of inputs) this.addWatchFile(input);
         return asModule(text);
       }

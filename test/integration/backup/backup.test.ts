@@ -30,7 +30,7 @@ async function setUp() {
 }
 
 describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
-  test('restore every type of value, also as a foreign dump', async () => {
+  test('restore every type of value, also as a foreign dump', { tags: 'quick' }, async () => {
     const { store, source, folder } = await setUp();
     await fillWithAll(source);
     const { name, ...manifest } = await backUp(source, store);

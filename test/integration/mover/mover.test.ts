@@ -18,7 +18,10 @@ import {
   withReplica,
 } from './support/migration.js';
 
-test('a cutover, a rollback and a second cutover lose nothing, and restore only the removed permissions', async () => {
+test('a cutover, a rollback and a second cutover lose nothing, and restore only the removed permissions', {
+  tags: 'quick',
+  timeout: 120_000,
+}, async () => {
   const [source, rehearsal] = await Promise.all([server(), receivingTopology({ profile: Profile.STRICT })]);
   const target = podOf(rehearsal);
   const writeAs = (user: string, password: string) => query({ ...source.endpoint, user, password }, 'SET', 'a', '1');
@@ -56,7 +59,7 @@ test('a cutover, a rollback and a second cutover lose nothing, and restore only 
   await migration.cutOver();
   expect(await application.lostOn(target)).toEqual([]);
   expect(await target.ask('EXISTS', MARKER_KEY)).toBe(0);
-}, 120_000);
+});
 
 test('a topology migrates out across a failover and back', {
   tags: 'long',

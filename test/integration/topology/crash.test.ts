@@ -7,7 +7,9 @@ import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 // What the two shells may do differently is tried in test/integration/agent/launcher.test.ts; the other tests of this folder use the system's.
-it('fails over immediately after a kill and switches over before a planned stop, under full load (BusyBox)', async () => {
+it('fails over immediately after a kill and switches over before a planned stop, under full load (BusyBox)', {
+  tags: 'quick',
+}, async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT }, { shell: 'busybox' });
   const writer = rehearsal.writer({ perSecond: 0, confirm: true });
   await acknowledged(rehearsal, writer, 500);
@@ -39,7 +41,7 @@ it('fails over immediately after a kill and switches over before a planned stop,
   expect(masterTerms(writer.acks)).toEqual([first, second, third]);
 });
 
-it('never lets a master that restarts empty wipe its replicas', async () => {
+it('never lets a master that restarts empty wipe its replicas', { tags: 'quick' }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   await rehearsal.crashPod(master);

@@ -18,6 +18,7 @@ const PROPS: RedisSentinelProps = {
 
 it.runIf(PROMETHEUS)(
   'without an exporter, the first row shows the present through a switchover, a failover and full memory',
+  { tags: 'quick', timeout: 240_000 },
   async () => {
     const { rehearsal, master: first } = await healthyRehearsal(PROPS);
     const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(PROPS) as PlainObject[]);
@@ -76,5 +77,4 @@ it.runIf(PROMETHEUS)(
     expect(await numberIn('Writes')).toBe(0);
     expect(mostSeries).toBe(1);
   },
-  240_000,
 );

@@ -20,7 +20,9 @@ function reconnect(rehearsal: Rehearsal, master: string): void {
 
 // Regression test: an idle master never appeared isolated, because WAIT counts old acknowledgements (on Redis 8, and on
 // older versions if there are no writes).
-it('fences an isolated strict master, idle or busy, and lifts the fence when the partition heals', async () => {
+it('fences an isolated strict master, idle or busy, and lifts the fence when the partition heals', {
+  tags: 'quick',
+}, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const until = (line: string, times: number) =>
     rehearsal.until(() => timesLogged(rehearsal, master, line) >= times, `no ${line}`);

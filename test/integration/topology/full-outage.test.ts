@@ -6,7 +6,9 @@ import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('restores the last master and all data after a full outage, even if a replica has lost its volume', async () => {
+it('restores the last master and all data after a full outage, even if a replica has lost its volume', {
+  tags: 'quick',
+}, async () => {
   const { rehearsal, master } = await moved(Profile.STRICT);
   await crashAll(rehearsal);
   rehearsal.start();

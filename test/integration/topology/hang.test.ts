@@ -6,7 +6,9 @@ import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
-it('kills a hung strict master before the failover, but not one that stalls for less than max-lag', async () => {
+it('kills a hung strict master before the failover, but not one that stalls for less than max-lag', {
+  tags: 'quick',
+}, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   for (let round = 0; round < 2; round++) {
     rehearsal.killServer(master, 'SIGSTOP');

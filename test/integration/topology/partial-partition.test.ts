@@ -43,7 +43,9 @@ describe.runIf(canDropPackets())('durable loses no write', { timeout: 120_000 },
     expect(await writer.report()).toMatchObject({ lost: 0 });
   });
 
-  it('if the Sentinels cannot reach a master whose agent hangs, while its replicas still confirm', async () => {
+  it('if the Sentinels cannot reach a master whose agent hangs, while its replicas still confirm', {
+    tags: 'quick',
+  }, async () => {
     const { rehearsal, network, master, replicas, writer } = await startUnderWrites();
     rehearsal.signalAgent(master, 'SIGSTOP');
     const heal = network.drop(

@@ -7,7 +7,10 @@ import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
-it('moves the master at most twice in a rolling restart, and loses nothing', async () => {
+it('moves the master at most twice in a rolling restart, and loses nothing', {
+  tags: 'quick',
+  timeout: 120_000,
+}, async () => {
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
@@ -19,7 +22,7 @@ it('moves the master at most twice in a rolling restart, and loses nothing', asy
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });
   expect(masterTerms(writer.acks).length).toBeLessThanOrEqual(3);
-}, 120_000);
+});
 
 it('keeps the only replica running until another is in sync', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });

@@ -12,6 +12,7 @@ it.for([
   ['durable', Profile.DURABLE],
 ] as const)(
   '%s turns SENTINEL FAILOVER into a switchover that loses no write, and denies REPLICAOF',
+  { tags: 'quick' },
   async ([, profile]) => {
     const { rehearsal, master } = await healthyRehearsal({ profile });
     const writer = rehearsal.writer({ confirm: profile === Profile.STRICT, timeoutMs: 10_000 });

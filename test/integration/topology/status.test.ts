@@ -20,7 +20,7 @@ function layoutOf(status = ''): string[] {
     .sort();
 }
 
-it('derives the status from the agents: healthy, or unhealthy while a replica hangs', async () => {
+it('derives the status from the agents: healthy, or unhealthy while a replica hangs', { tags: 'quick' }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
   const until = (verdict: string) =>
     untilEvaluated(rehearsal, (seen) => seen.verdict === verdict && seen.master === master);

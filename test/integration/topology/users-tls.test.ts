@@ -9,6 +9,7 @@ import { forget, refusedIn } from './support/users-guarantees.js';
 
 it.skipIf(!hasOpenssl())(
   "with TLS, the users' permissions suffice for a failover, a switchover, a certificate renewal and a drill",
+  { tags: 'quick', timeout: 120_000 },
   async () => {
     const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await fastRenewalAgent() });
     await forget(rehearsal);
@@ -27,5 +28,4 @@ it.skipIf(!hasOpenssl())(
     expect(verified?.code, verified?.output).toBe(0);
     expect(await refusedIn(rehearsal)).toEqual([]);
   },
-  120_000,
 );

@@ -10,6 +10,7 @@ const found = hasEngine('valkey');
 
 it.skipIf(!found)(
   'starts, survives a kill and a planned stop, and verifies, on a real valkey-server',
+  { tags: 'quick', timeout: 120_000 },
   async () => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.STRICT });
     const writer = rehearsal.writer({ confirm: true });
@@ -24,5 +25,4 @@ it.skipIf(!found)(
     expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
   },
-  120_000,
 );

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Runs the shell blocks of the how-to pages that need no cluster. The others are in test/e2e/cluster/examples.
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';

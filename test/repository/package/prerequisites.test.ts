@@ -79,7 +79,7 @@ test('does nothing if all prerequisites are installed', () => {
   ])
     fake(program);
   fakeInstaller('apt-get', 'exit 1');
-  expect(run()).toEqual({ status: 0, stderr: '', calls: [] });
+  expect(run({}, ['all'])).toEqual({ status: 0, stderr: '', calls: [] });
 });
 
 test('installs redis-server through apt-get, without letting its service start', () => {
@@ -119,7 +119,7 @@ test('fails without permission to install, and prints how to install redis-serve
 
 test('warns and continues without valkey-server, shellcheck, strace, haproxy, openssl, chromium and clients', () => {
   fake('redis-server');
-  const { status, stderr } = run();
+  const { status, stderr } = run({}, ['all']);
   expect(status).toBe(0);
   expect(stderr).toContain('valkey-server is missing: its tests are skipped');
   expect(stderr).toContain('shellcheck is missing: its tests are skipped');

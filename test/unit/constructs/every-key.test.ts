@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import type { AnyEntries } from '../../../src/constructs/schema/mappings.js';

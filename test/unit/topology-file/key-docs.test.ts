@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { allKeys, explain } from '../../../src/cli/explain/run.js';

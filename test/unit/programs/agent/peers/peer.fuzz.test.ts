@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { DefaultReporter, type TestModule } from 'vitest/node';
+import { skippedSummary } from './skipped.js';
+
+/** Prints the failed tests with their output, then the totals, and last the skipped tests. */
+export default class BriefReporter extends DefaultReporter {
+  constructor() {
+    super({ silent: 'passed-only' });
+  }
+
+  protected override printTestModule(file: TestModule): void {
+    if (file.state() === 'failed') super.printTestModule(file);
+  }
+
+  override onTestRunEnd(...run: Parameters<DefaultReporter['onTestRunEnd']>): void {
+    super.onTestRunEnd(...run);
+    const [files, , reason] = run;
+    // Vitest also reports a test as skipped if it was filtered out, was interrupted, or had a failed setup.
+    if (reason !== 'passed' || this.ctx.config.testNamePattern) return;
+    const skipped = files.map(({ moduleId, relativeModuleId, children }) => ({
+      path: relativeModuleId,
+      count: [...children.allTests('skipped')].length,
+      source: readFileSync(moduleId, 'utf8'),
+    }));
+    this.log(skippedSummary(skipped.filter(({ count }) => count > 0)));
+  }
+}
