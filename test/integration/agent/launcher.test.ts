@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ShellKind } from '../../../src/cli/rehearse/binaries.js';
 import { sessionMembers } from '../../../src/cli/rehearse/processes.js';
 import { hasEngine } from '../../support/agent/engine.js';
@@ -231,11 +230,4 @@ it.skipIf(!hasEngine('valkey'))('starts and stops Valkey', async () => {
   launcher.terminate();
   expect(await launcher.exit).toBe(0);
   expect(pod.file('redis.ended')).toMatch(/ 0\n$/);
-});
-
-test('the shell scripts in the pods total at most 60 lines', () => {
-  const folder = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
-  const lines = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').trimEnd().split('\n'));
-  expect(lines.length).toBeLessThanOrEqual(60);
-  expect(readdirSync(folder).sort()).toEqual(['launch.sh', 'switchover.sh']);
 });

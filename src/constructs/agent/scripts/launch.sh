@@ -4,22 +4,75 @@
 # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
 set -eu
 umask 077
-at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+at=$RUN_DIR/$1
 case $1 in
   redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
   sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
 esac
 
 # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+await() {
+  while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+    report "$line" || :
+  done
+} 2>/dev/null
+
+# report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+# exiting. Any other order asks for the memory limit.
+report() {
+  if [ "$1" != "check $token" ]; then
+    cat /sys/fs/cgroup/memory.max >"$at.limit"
+  elif is_exiting; then
+    rm -f "$at.running"
+  fi
+}
+
+# Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+is_exiting() {
+  read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+}
+
+stop_reader() {
+  kill "${reader:-}" 2>/dev/null || :
+}
+
+kill_when_ordered() {
+  if await kill; then
+    kill -KILL "$server"
+  fi
+}
+
+# A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+# shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+forward_signal() {
+  interrupted=yes
+  while kill -TERM "$server" 2>/dev/null; do
+    sleep 1
+  done &
+}
+
+# Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+wait_for_exit() {
+  while :; do
+    status=0
+    interrupted=no
+    wait "$server" || status=$?
+    if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+      break
+    fi
+  done
+}
 
 # Process 1 of a container ignores every signal that it has no handler for.
-trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+trap 'stop_reader; exit 143' TERM INT
+
+# The pipe is opened for writing too, so that reads never reach EOF.
 [ -p "$at.orders" ] || mkfifo "$at.orders"
-exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+exec 3<>"$at.orders"
+
+# The kernel's uuid file is missing in gVisor and constant in Sysbox.
+token=$(mktemp -u "$at.XXXXXXXXXX")
 rm -f "$at.running"
 printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
 mv "$at.new" "$at.waiting"
@@ -30,15 +83,12 @@ wait "$reader"
 mv "$at.waiting" "$at.running"
 "$@" 3<&- &
 server=$!
-# A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-{ await kill && kill -KILL "$server"; } &
+trap forward_signal TERM INT
+kill_when_ordered &
 reader=$!
-until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-  status=0 interrupted=no
-  wait "$server" || status=$?
-done
-kill "$reader" 2>/dev/null || :
+wait_for_exit
+
+stop_reader
 printf '%s %s\n' "$token" "$status" >"$at.new"
 mv "$at.new" "$at.ended"
 rm -f "$at.running"
