@@ -1,4 +1,3 @@
-import type { EventFields } from '../../src/contract/agent-events.js';
 import type { AgentEvent } from '../../src/programs/agent/state/events.js';
 import { EventQueue } from './events.js';
 import { Branch, type Dataset } from './history.js';
@@ -34,10 +33,9 @@ export interface InvariantViolation {
   readonly what: string;
 }
 
-/** A named event from a simulated server, Sentinel or fault. Events from agents have the type `AgentEvent` instead. */
-export interface ModelEvent {
-  readonly name: 'promotion-ordered' | 'became-master' | 'considered-down' | 'node-isolated';
-  readonly fields?: EventFields;
+/** The event of a simulated server that the charts mark. */
+interface ModelEvent {
+  readonly name: 'became-master';
 }
 
 /** One log entry: its source, its message, and the structured event if there is one. */

@@ -1,4 +1,3 @@
-import type { ModelEvent } from './environment.js';
 import type { PortName } from './packet-filter.js';
 import type { SimulatedPod } from './pod.js';
 import { Random } from './random.js';
@@ -248,9 +247,9 @@ export class FaultInjector {
     return `the ${part === 'sentinel' ? 'Sentinel' : part} of pod ${this.pod(host).name}`;
   }
 
-  protected log(action: string, event?: ModelEvent): void {
+  protected log(action: string): void {
     if (this.activeCount === 0) this.overAt = this.now;
-    if (this.logsActions) this.world.note(() => ['FAULT', action, event]);
+    if (this.logsActions) this.world.note(() => ['FAULT', action]);
   }
 
   private recreate(pod: SimulatedPod, { awayMs, volumeLost, recreated }: RestartOptions): void {

@@ -1,6 +1,6 @@
 import type { MemberAddress } from '../../src/programs/agent/state/observed-state.js';
 import type { Disk } from './disk.js';
-import type { ModelEvent, SimulationEnvironment } from './environment.js';
+import type { SimulationEnvironment } from './environment.js';
 import { COMMANDS } from './network.js';
 import { FULL_PACKET_BYTES } from './packet-filter.js';
 import { Process } from './process.js';
@@ -87,8 +87,8 @@ export abstract class SentinelState extends Process {
   }
 
   /** Logs an event and publishes it to the agents that subscribe to this Sentinel. */
-  emit(line: string, event?: ModelEvent): void {
-    this.world.note(() => [this.name, line, event]);
+  emit(line: string): void {
+    this.world.note(() => [this.name, line]);
     this.world.notifyAgents(this);
   }
 
@@ -290,7 +290,7 @@ export class Instance {
       this.subjectivelyDownSince = now;
     }
     if (down !== this.subjectivelyDown && this.kind === 'master')
-      sentinel.emit(`${down ? '+' : '-'}sdown ${this.address}`, down ? { name: 'considered-down' } : undefined);
+      sentinel.emit(`${down ? '+' : '-'}sdown ${this.address}`);
     this.subjectivelyDown = down;
   }
 

@@ -156,11 +156,7 @@ export class World extends SimulationEnvironment {
   }
 
   promoting(server: SimulatedServer, by: string, epoch?: number): void {
-    this.note(() => [
-      by,
-      `promotes ${server.name}${epoch === undefined ? '' : ` in epoch ${epoch}`}`,
-      { name: 'promotion-ordered', fields: { server: server.name } },
-    ]);
+    this.note(() => [by, `promotes ${server.name}${epoch === undefined ? '' : ` in epoch ${epoch}`}`]);
   }
 
   /**

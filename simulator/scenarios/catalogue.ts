@@ -378,5 +378,3 @@ export function findFault(name: string): NamedFault | undefined {
   const wanted = plain(name);
   return CATALOGUE.find((fault) => [fault.name, ...(fault.also ?? [])].some((one) => plain(one) === wanted));
 }
-
-export const FAULT_NAMES: readonly string[] = CATALOGUE.flatMap(({ name, also = [] }) => [name, ...also]);

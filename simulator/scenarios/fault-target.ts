@@ -93,7 +93,7 @@ export class FaultTarget extends FaultInjector {
 
   /** Cuts a node off from all others. Its own pods still reach one another. */
   isolateNode(node: number): void {
-    this.log(`isolates node ${node + 1}`, { name: 'node-isolated' });
+    this.log(`isolates node ${node + 1}`);
     this.partition(`node ${node}`, node);
   }
 

@@ -45,13 +45,6 @@ export function measuredOf(shape: Shape, fault: string, medians: Medians = BUNDL
   return medians[fault]?.[shape.profile];
 }
 
-/** Returns the cluster measurement for a fault and profile, and throws if there is none. */
-export function recorded(fault: string, profile: Profile, medians: Medians = BUNDLED): Measured {
-  const measured = medians[fault]?.[profile];
-  if (!measured) throw new Error(`the cluster measurements have no '${fault}' with the profile ${profile}`);
-  return measured;
-}
-
 /**
  * The fraction by which a simulated write outage may differ from the measured one. A difference of up to
  * `ABSOLUTE_TOLERANCE_MS` is always allowed.

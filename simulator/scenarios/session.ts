@@ -1,11 +1,16 @@
 import { parseTopology } from '../../src/topology-file/load.js';
+import type { Note } from '../model/environment.js';
 import { line } from '../random/run.js';
 import { findFault } from './catalogue.js';
-import type { TimedNote } from './explain.js';
 import { type Measured, measuredOf } from './measured.js';
 import { ScenarioRun } from './scenario-run.js';
 import { describeShape, type Shape, shapeOf } from './shape.js';
 import type { UrlState } from './url-state.js';
+
+interface TimedNote {
+  readonly at: number;
+  readonly note: Note;
+}
 
 /** The file name assumed for a topology that is pasted into the page. It determines the topology's default name. */
 const FILE = 'topology.yaml';
@@ -61,10 +66,17 @@ export class InteractiveSession {
 
   private begin(): ScenarioRun {
     this.notes.length = 0;
-    const { seed, acts, rate, confirmed, test, profile, awake = FULL_RATE_AT_MS } = this.urlState;
+    const { seed, acts, rate, confirmed, test, profile } = this.urlState;
     const listener = (at: number, note: TimedNote['note']) => this.notes.push({ at, note });
     if (this.shape)
-      return ScenarioRun.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, fullRateAt: awake, listener });
+      return ScenarioRun.of({
+        shape: this.shape,
+        seed,
+        load: { rate, confirmed },
+        acts,
+        fullRateAt: FULL_RATE_AT_MS,
+        listener,
+      });
     const severity = test === 'drawn' ? undefined : test;
     return ScenarioRun.ofSchedule({ seed, acts, listener, profile, severity });
   }

@@ -28,7 +28,7 @@ export function shapeOf(settings: TopologySettings, clusterSize: ClusterSize = {
   const needed = Math.max(servers, separateSentinels);
   if (clusterSize.nodes !== undefined && clusterSize.nodes < needed && settings.spread.nodes === 'required') {
     throw new Error(
-      `--nodes must be at least ${needed}, got ${clusterSize.nodes}. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.`,
+      `The number of nodes must be at least ${needed}, got ${clusterSize.nodes}. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.`,
     );
   }
   return {

@@ -13,11 +13,6 @@ export interface UrlState {
   readonly nodes?: number;
   readonly zones?: number;
   readonly acts: readonly TimedAction[];
-  /**
-   * The time at which the clients start writing at the full rate, in milliseconds.
-   * @default 7000
-   */
-  readonly awake?: number;
   /** The simulated time to show, in milliseconds. */
   readonly time: number;
   /**
@@ -46,7 +41,7 @@ export const MAX_SIMULATED_MS = 600_000;
 
 /** Serializes the state as a URL fragment, without the `#`. */
 export function formatUrlState(urlState: UrlState): string {
-  const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = urlState;
+  const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, time, test, story } = urlState;
   const parameters = [
     ...(profile === undefined ? [] : [`profile=${profile}`]),
     `seed=${seed}`,
@@ -56,7 +51,6 @@ export function formatUrlState(urlState: UrlState): string {
     ...(nodes === undefined ? [] : [`nodes=${nodes}`]),
     ...(zones === undefined ? [] : [`zones=${zones}`]),
     ...(acts.length === 0 ? [] : [`faults=${acts.map(({ act, at }) => `${act}@${at}`).join(',')}`]),
-    ...(awake === undefined ? [] : [`awake=${awake}`]),
     `t=${Math.round(time)}`,
     ...(story === undefined ? [] : [`story=${story}`]),
     ...(yaml === undefined ? [] : [`yaml=${encodeURIComponent(yaml)}`]),
@@ -95,7 +89,6 @@ export function parseUrlState(hash: string): { urlState: UrlState; problems: str
     nodes: number('nodes', 1, 99),
     zones: number('zones', 1, 26),
     acts: parseActions(parameters.get('faults') ?? '', problems),
-    awake: number('awake', 0, MAX_SIMULATED_MS),
     time: number('t', 0, MAX_SIMULATED_MS) ?? DEFAULT_URL_STATE.time,
     test,
     story: parameters.get('story'),

@@ -59,7 +59,6 @@ add(local.validateCommand, () => import('./validate/run.js'));
 add(local.synthCommand, () => import('./synth/run.js'));
 add(local.diffCommand, () => import('./diff/run.js'));
 add(local.explainCommand, () => import('./explain/run.js'));
-add(local.simulateCommand, () => import('./simulate/run.js'));
 add(local.rehearseCommand, () => import('./rehearse/run.js'));
 add(operations.verifyCommand, () => import('./verify/run.js'));
 add(operations.statusCommand, () => import('./status/run.js'));

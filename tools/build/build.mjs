@@ -1,12 +1,11 @@
 // Builds the package and the development tools into build/:
 //   main.js                  the CLI's entry point; it loads cli.js, which takes declared dependencies from node_modules
-//   rehearse.js              the rehearsal, which the CLI loads on demand
-//   simulator.js             the simulator, which the CLI loads on demand
+//   scenario-worker.js       simulates faults for docs.js
 //   simulate.js              runs randomized simulations of the agents in virtual time
 //   docs.js                  regenerates the generated parts of docs/
 //   synth-charts.js          the cdk8s app, which synthesizes all of charts/
 //   THIRD-PARTY-NOTICES.txt  the licenses of all bundled third-party code
-//   web/                     the simulator's web page
+//   web/                     the simulator's web page, which is not published
 //   lib/                     the library and its type declarations; peer dependencies are not bundled
 //   lib/k8s.js               the generated classes of cdk8s-plus-27, shared by the library and the CLI
 //
@@ -45,15 +44,6 @@ const program = {
   supported: { 'dynamic-import': false },
 };
 
-/** An esbuild plugin that keeps the code of `rehearse` and of the simulator out of the CLI's bundle. */
-const separatePrograms = {
-  name: 'separate-programs',
-  setup(build) {
-    build.onResolve({ filter: /^\.\/rehearse\.js$/ }, () => ({ path: './rehearse.js', external: true }));
-    build.onResolve({ filter: /\/scenarios\/simulate\.js$/ }, () => ({ path: './simulator.js', external: true }));
-  },
-};
-
 const K8S_MODULE = 'cdk8s-plus-27/lib/imports/k8s.js';
 
 /**
@@ -77,9 +67,8 @@ const declarations = run('node', [
 ]);
 await Promise.all([
   buildLibrary(),
-  buildProgram('cli', 'src/cli/main.ts', [separatePrograms]),
-  buildProgram('rehearse', 'src/cli/rehearse/rehearse.ts'),
-  buildProgram('simulator', 'simulator/scenarios/simulate.ts'),
+  buildProgram('cli', 'src/cli/main.ts'),
+  buildTool('scenario-worker', 'simulator/scenarios/worker.ts'),
   buildTool('simulate', 'simulator/random/main.ts'),
   buildTool('docs', 'tools/docs/write.ts'),
   buildTool('synth-charts', 'tools/synth-charts.ts'),
@@ -113,17 +102,17 @@ async function buildLibrary() {
 
 async function buildWebPage() {
   mkdirSync(join(out, 'web'), { recursive: true });
-  for (const [name, text] of Object.entries(await buildPage(notices))) write(`web/${name}`, text);
+  for (const [name, text] of Object.entries(await buildPage())) write(`web/${name}`, text);
 }
 
 /**
  * Bundles `entry` into build/NAME.js for the published package. Only the package's declared dependencies are loaded
  * from node_modules.
  */
-async function buildProgram(name, entry, plugins = []) {
+async function buildProgram(name, entry) {
   const external = Object.keys({ ...dependencies, ...peerDependencies });
-  const allPlugins = [assets, sharedK8s('./lib/k8s.js'), ...plugins];
-  const result = await build({ ...program, entryPoints: [entry], external, plugins: allPlugins });
+  const plugins = [assets, sharedK8s('./lib/k8s.js')];
+  const result = await build({ ...program, entryPoints: [entry], external, plugins });
   for (const notice of noticesOf(result.metafile, root)) notices.add(notice);
   write(`${name}.js`, result.outputFiles[0].contents);
 }

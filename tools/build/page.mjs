@@ -1,4 +1,4 @@
-// Builds the simulator's web page, for the package (build/web) and for the documentation site.
+// Builds the simulator's web page, for local use (build/web) and for the documentation site.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -22,11 +22,8 @@ export class Chart {}
 /** The Node.js functions that node-modules.ts implements for the browser. */
 const NODE_SHIMS = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 
-/**
- * Builds the simulator's web page. Returns the contents of its files by file name.
- * @param allNotices Receives the licence notices of the bundled packages.
- */
-export async function buildPage(allNotices = new Set()) {
+/** Builds the simulator's web page. Returns the contents of its files by file name. */
+export async function buildPage() {
   const result = await build({
     absWorkingDir: root,
     entryPoints: ['simulator/web/main.ts'],
@@ -43,7 +40,6 @@ export async function buildPage(allNotices = new Set()) {
     plugins: [forBrowser()],
   });
   const notices = noticesOf(result.metafile, root);
-  for (const notice of notices) allNotices.add(notice);
   const text = (name) => readFileSync(join(FOLDER, name), 'utf8');
   return {
     'index.html': text('index.html'),

@@ -1,7 +1,6 @@
 import { CATALOGUE } from '../../simulator/scenarios/catalogue.js';
 import type { ResultRow, SimulationJob } from '../../simulator/scenarios/job.js';
 import { agrees, type Medians, measuredOf } from '../../simulator/scenarios/measured.js';
-import { time } from '../../simulator/scenarios/report.js';
 import { shapeOf } from '../../simulator/scenarios/shape.js';
 import { Profile } from '../../src/constructs/server/profile.js';
 import { Topology } from '../../src/constructs/topology/settings.js';
@@ -27,24 +26,21 @@ export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) =
  * Formats a table row that compares simulated and measured results. Returns undefined if the fault needs persistence
  * that the profile lacks.
  */
-export function lineOf(
-  { fault, shape, summary: { gap, lost, healthy } }: ResultRow,
-  medians?: Medians,
-): string | undefined {
+export function lineOf({ fault, shape, gap, lost, healthy }: ResultRow, medians?: Medians): string | undefined {
   if (shape.fsync === 'none' && CATALOGUE.some(({ name, persistent }) => name === fault && persistent))
     return undefined;
   const measured = measuredOf(shape, fault, medians);
-  const both = measured ? (agrees(gap.median, measured) ? 'yes' : '**no**') : '-';
+  const both = measured ? (agrees(gap, measured) ? 'yes' : '**no**') : '-';
   return row([
     fault,
     shape.name,
-    time(gap.median),
+    time(gap),
     measured ? `${time(measured.gap)} (${measured.runs})` : '-',
     measured ? time(measured.ofTopology) : '-',
     both,
-    String(lost.median),
+    String(lost),
     measured ? String(measured.lost) : '-',
-    time(healthy.median),
+    time(healthy),
     measured ? time(measured.healthy) : '-',
   ]);
 }
@@ -83,4 +79,10 @@ export function withSimulated(page: string, rows: readonly ResultRow[], medians:
 
 function row(cells: readonly string[]): string {
   return `| ${cells.join(' | ')} |`;
+}
+
+/** Formats milliseconds as seconds, or Infinity as `never`. */
+function time(ms: number): string {
+  if (ms === Number.POSITIVE_INFINITY) return 'never';
+  return `${(ms / 1000).toFixed(ms < 99_950 ? 2 : 0)} s`;
 }

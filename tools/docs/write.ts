@@ -40,7 +40,7 @@ writeFileSync(join(ROOT, 'simulator/scenarios/measured.json'), `${JSON.stringify
 mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of CHARTS) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), renderChart(picture));
 
-runJob(jobOfPage(), join(__dirname, 'simulator.js')).then((rows) => {
+runJob(jobOfPage(), join(__dirname, 'scenario-worker.js')).then((rows) => {
   rewrite('docs/records/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
 });
 

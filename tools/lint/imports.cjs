@@ -1,4 +1,4 @@
-// The import rules of src/, for dependency-cruiser. They apply to type imports and to subfolders too.
+// The import rules of src/ and simulator/, for dependency-cruiser. They apply to type imports and subfolders too.
 
 const DECIDE = '^src/programs/.+/decide/';
 const PROTOCOL = '^src/programs/agent/protocol/';
@@ -29,7 +29,7 @@ const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   name: `${folder}-imports`,
   comment: `src/${folder} may import ${allowed.join(', ') || 'no other folder'}. Move shared code to src/contract.`,
   from: { path: `^src/${folder}/` },
-  to: { path: '^(src|test|tools|bench)/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` },
+  to: { path: '^src/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` },
 }));
 
 /** Returns rules that let each of the subfolders of `parent` import only the subfolders before it. */
@@ -44,6 +44,18 @@ function orderRules(parent, subfolders) {
 
 const rules = [
   ...layerRules,
+  {
+    name: 'product-stands-alone',
+    comment: 'The simulator, the tests and the tools are not part of the package.',
+    from: { path: '^src/' },
+    to: { path: '^(simulator|test|tools|bench)/' },
+  },
+  {
+    name: 'simulator-imports',
+    comment: 'The simulator also runs in a browser, without the CLI, the tests and the tools.',
+    from: { path: '^simulator/' },
+    to: { path: '^(src/cli|test|tools|bench)/' },
+  },
   ...orderRules('constructs', [
     'schema',
     'kube',
@@ -65,7 +77,7 @@ const rules = [
   {
     name: 'no-cycles',
     comment: 'Move what both files need, including types, to a third file.',
-    from: { path: '^src/' },
+    from: { path: '^(src|simulator)/' },
     to: { circular: true },
   },
   {

@@ -1,6 +1,6 @@
 // The syntax and help of the commands that work without a cluster.
 
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { Option } from '@commander-js/extra-typings';
 import { SOURCE_FORMAT_IDS } from '../convert/ids.js';
 import { EXIT } from '../shared/command.js';
 import { FORMATS } from '../synth/forms/formats.js';
@@ -132,48 +132,6 @@ export const explainCommand = new Subcommand('explain', {
   ],
 }).argument('[key]');
 
-export const simulateCommand = clusterCommand('simulate', {
-  summary: 'Shows what a topology does when something breaks, in virtual time',
-  usage: 'FILE|MANIFESTS|PROFILE [--cluster] [--fault NAME]… [--compare FILE|PROFILE,…]',
-  notes: [
-    'Runs the real agent logic against models of the servers, Sentinels, network and disks (docs/simulation.md). A PROFILE (strict, durable, default or cache) simulates three servers with that profile. FILE may also be the name of a topology in charts/.',
-    'Each fault is injected once per seed while clients write. The table shows the longest write outage, the numbers of lost and refused writes, and the recovery time, next to measurements from a real cluster. Without --fault, the most common faults are run.',
-    'The same seed always gives the same run, and --explain prints its events.',
-    MANIFESTS_NOTE,
-    "With --cluster, the topology's settings are read from the cluster, except for topologies in --compare. The faults are still only simulated.",
-  ],
-  examples: [
-    { command: 'simulate charts/production.yaml', meaning: 'run the most common faults' },
-    {
-      command: 'simulate strict --compare default,cache --fault partition',
-      meaning: 'compare the writes lost in a network partition',
-    },
-    { command: 'simulate cache.yaml --fault zone-lost --zones 2', meaning: 'lose one of only two zones' },
-    { command: 'simulate strict --fault master-killed --explain 17', meaning: 'print the events of one run' },
-    { command: 'simulate charts/production.yaml --open', meaning: 'inject faults interactively in a browser' },
-  ],
-})
-  .argument('[topology]')
-  .option(
-    '--fault <NAME>',
-    "a fault from --list (with hyphens for spaces), a comma-separated list, or 'all'; can be repeated",
-    collect,
-  )
-  .option('--list', 'list and describe all faults')
-  .option('--compare <TOPOLOGIES>', 'other files or profiles to simulate for comparison, separated by commas')
-  .option('--seeds <N|A..B>', 'the random seeds to run: 1 to N, or A to B; default: 100')
-  .option('--load <N/s>', 'the total write rate of all clients; default: 200/s')
-  .option('--write-confirmed', 'confirm every write with WAIT; default: half of the writes')
-  .option(
-    '--nodes <N>',
-    'the number of nodes; default: as many as there are servers or Sentinels, whichever is more',
-    parseCount,
-  )
-  .option('--zones <N>', 'the number of zones; default: 3', parseCount)
-  .option('--open', 'print the URL of the interactive simulator, and open it if run on a terminal')
-  .option('--explain <SEED>', 'print the events of one run of one fault', parseCount)
-  .addOption(CLUSTER);
-
 export const rehearseCommand = new Subcommand('rehearse', {
   summary: 'Runs a topology on this machine, without Kubernetes, and verifies it',
   usage: '[FILE] [--keep]',
@@ -237,8 +195,3 @@ export const exportProgramsCommand = new Subcommand('export-programs', {
   'the build context, which must be new or empty; default: programs-image',
   'programs-image',
 );
-
-function parseCount(text: string): number {
-  if (/^\d{1,9}$/.test(text) && Number(text) >= 1) return Number(text);
-  throw new InvalidArgumentError('Use a whole number of at least 1.');
-}

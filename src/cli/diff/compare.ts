@@ -1,10 +1,9 @@
 import { posix } from 'node:path';
-import { recorded } from '../../../simulator/scenarios/measured.js';
 import { asInvoked, type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
 import { objectsTogether, topologiesIn } from '../shared/manifest-input.js';
 import type { ManifestFile } from '../shared/manifests.js';
-import { inSeconds, listed, roundedSize } from '../shared/phrases.js';
+import { listed, roundedSize } from '../shared/phrases.js';
 import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
 import { PODS, podTemplateOf } from './pods.js';
@@ -331,22 +330,19 @@ function orderText(sides: DiffSides): string {
 }
 
 /**
- * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
+ * Describes the switchovers during a rolling update.
  *
  * Pod 0 is replaced last, so there is only one switchover if pod 0 is the master. Otherwise there are usually two,
  * because the new master tends to be a pod that has not been replaced yet: among equally up-to-date replicas, the
  * lowest ordinal is promoted.
- * @param isHarmless whether the measurements apply, which they do only if no part of the change is dangerous
+ * @param isHarmless whether no part of the change is dangerous. Otherwise the switchovers may fail
  */
 function switchoverText(sides: DiffSides, isHarmless: boolean): string[] {
   const { after } = sides;
   if (!isHarmless || !replacedSets(sides).includes('server')) return [];
-  const { gap, maxGap, runs } = recorded('rolling restart', after.isDurable ? 'durable' : after.profile);
-  const tls = after.setting('TLS_DIR') ? ' without TLS' : '';
-  const spread = `the median of ${runs} test runs${tls}; the longest was ${inSeconds(maxGap)}`;
   return [
     `If ${after.name}-0 is the master, there is one switchover; otherwise there are usually two`,
-    `Writes pause for ${inSeconds(gap)} (${runs === 1 ? `in one test run${tls}` : spread})`,
+    'Writes pause during a switchover',
     'No write is lost',
     ...(after.setting('PERSISTENT') === 'no' ? ['Each new pod copies all data from the master'] : []),
   ];

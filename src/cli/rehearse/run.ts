@@ -5,10 +5,9 @@ import type { OptionsOf } from '../shared/command.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';
 import { printJson, withProgress } from '../shared/terminal.js';
+import { rehearse } from './rehearse.js';
 
 export async function run(file: string, { keep, json }: OptionsOf<typeof rehearseCommand>): Promise<number> {
-  // The rehearsal is a separate bundle, which is loaded only for this command.
-  const { rehearse } = await import('./rehearse.js');
   const objects = localObjects(file);
   // On Ctrl-C, the rehearsal's exit handler stops its processes.
   if (keep) return rehearse(objects, { keepUntil: () => new Promise(() => {}) });

@@ -6,7 +6,7 @@ import type { NamedProps } from '../../constructs/topology/props.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { SUMMARY_ANNOTATION, SUMMARY_VERSION, type TopologySummary } from '../../constructs/topology/summary.js';
 import { ANY_TOPOLOGY, COMPONENT, topologyOf } from '../../contract/names.js';
-import { loadTopology, parseTopology, standaloneText } from '../../topology-file/load.js';
+import { loadTopology, parseTopology } from '../../topology-file/load.js';
 import { fileOfTopology, isName, namespaceOfTopology, outputFolderOf } from './charts.js';
 import { UsageError } from './command.js';
 import { Kubectl, type KubectlProps, type RunOptions } from './kubectl.js';
@@ -114,8 +114,6 @@ export interface TopologyInput {
    */
   readonly settings: TopologySettings;
   readonly client: ClientFacts;
-  /** Returns the YAML text of a topology file that produces `settings`. */
-  text(): string;
 }
 
 /**
@@ -128,7 +126,7 @@ export async function resolveTopology(operand: string, cluster?: KubectlProps): 
   if (serverSet) return summarized(serverSet);
   const file = isName(operand) ? fileOfTopology(operand) : operand;
   const { settings } = loadTopology(file);
-  return { settings, client: clientFacts(settings), text: () => standaloneText(file) };
+  return { settings, client: clientFacts(settings) };
 }
 
 /**
@@ -139,5 +137,5 @@ export function summarized(serverSet: KubeObject): TopologyInput {
   const { topology, client } = readSummary(serverSet);
   const text = stringify(topology, { lineWidth: 0 });
   const { settings } = parseTopology(`<summary of ${serverSet.metadata.name}>`, text, { named: false });
-  return { settings, client, text: () => text };
+  return { settings, client };
 }

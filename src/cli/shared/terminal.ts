@@ -106,15 +106,6 @@ export function printable(text: string): string {
 /** Clears the screen and moves the cursor to the top left. */
 export const CLEAR = '\x1b[H\x1b[2J';
 
-/** Creates a status line that is overwritten in place. The line is shown only if standard error is a terminal. */
-export function progressLine(): { show(text: string): void; clear(): void } {
-  if (!onTerminal(2)) return { show: () => {}, clear: () => {} };
-  return {
-    show: (text) => process.stderr.write(`\r${printable(text)}\x1b[K`),
-    clear: () => process.stderr.write('\r\x1b[K'),
-  };
-}
-
 /** Moves the cursor to the start of the line and erases the line. */
 const CLEAR_LINE = '\r\x1b[K';
 const SECOND_MS = 1000;

@@ -52,9 +52,12 @@ it('file paths in inline code exist in the repository', () => {
 
 describe('a message of the CLI or an in-pod program', () => {
   // A comment can wrap in the middle of a reference.
-  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+  const sources = ['src', 'simulator']
+    .flatMap((top) =>
+      readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((file) => join(top, file)),
+    )
     .filter((file) => /\.(ts|sh|lua)$/.test(file))
-    .map((file) => ({ file, text: read(join('src', file)).replaceAll(/\n *(\*|\/\/) /g, ' ') }));
+    .map((file) => ({ file, text: read(file).replaceAll(/\n *(\*|\/\/) /g, ' ') }));
   /** Matches a page, with either a quoted heading before it or an anchor after it. */
   const REFERENCE = /(?:["']([^"'\n]+?)\\?["'] (?:in|of) )?(?<![\w/])(docs\/[\w/-]+\.md)(?:#([\w${}-]+))?/g;
 

@@ -48,15 +48,6 @@ it('a rehearsal passes', long, async () => {
   expect(await project().must(example('docs/getting-started.md', 'rehearse'))).toContain('checks, all passed');
 });
 
-it('the simulator compares topologies and explains a run', long, async () => {
-  const shell = project();
-  shell.write({ 'charts/larger.yaml': 'servers: 5\n' });
-  // The page's numbers of seeds would take half an hour.
-  const fewSeeds = { ' --seeds 1..1000': '', '\n': ' --seeds 1\n' };
-  expect(await shell.must(example('docs/simulator.md', '--compare', fewSeeds))).toContain('larger');
-  expect(await shell.must(example('docs/simulator.md', '--explain'))).toMatch(/killed/);
-});
-
 it.runIf(isInstalled('kubectl', 'sops'))('SOPS encrypts the password', long, async () => {
   const shell = project();
   // The public key from the documentation of age.

@@ -45,10 +45,10 @@ it('manifests with the verification Job contain the full licence of ioredis', ()
   expect(files.replace(/^\/\/ ?/gm, '').includes(licence)).toBe(true);
 });
 
-it('the package has a notice for everything in the library, the CLI, the programs and the web page, and bundles nothing else', () => {
+it('the package has a notice for everything in the library, the CLI and the programs, and bundles nothing else', () => {
   const inPrograms = new Set(Object.values(PROGRAMS).flatMap(packagesIn));
   expect(packagesIn(read('build/THIRD-PARTY-NOTICES.txt'))).toEqual(
-    [...inPrograms, 'cdk8s-plus-27', 'cdk8s', 'yaml', 'commander', '@commander-js/extra-typings'].sort(),
+    [...inPrograms, 'cdk8s-plus-27', 'commander', '@commander-js/extra-typings'].sort(),
   );
 });
 
@@ -56,7 +56,7 @@ it('the package neither installs nor loads cdk8s-plus-27, which would install it
   const { dependencies, peerDependencies, optionalDependencies } = JSON.parse(read('package.json'));
   expect({ ...dependencies, ...peerDependencies, ...optionalDependencies }).not.toHaveProperty('cdk8s-plus-27');
   const files = readdirSync(join(root, 'build'), { recursive: true, encoding: 'utf8' });
-  const shipped = files.filter((file) => /^(lib\/.*|cli|rehearse|simulator)\.(js|d\.ts)$/.test(file));
+  const shipped = files.filter((file) => /^(lib\/.*|cli)\.(js|d\.ts)$/.test(file));
   expect(shipped).toContain('lib/k8s.js');
   expect(shipped.filter((file) => /(from |require\()['"]cdk8s-plus/.test(read(`build/${file}`)))).toEqual([]);
 });

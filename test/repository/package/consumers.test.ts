@@ -190,6 +190,5 @@ it('the CLI runs with the declared dependencies only, and does not contain a cop
 
 it('the package contains the runtime files and no build tools', () => {
   const packed = readdirSync(join(folder, 'package/build'));
-  expect(packed).toEqual(expect.arrayContaining(['main.js', 'rehearse.js', 'lib', 'THIRD-PARTY-NOTICES.txt']));
-  for (const file of ['simulate.js', 'docs.js', 'synth', 'synth-charts.js']) expect(packed).not.toContain(file);
+  expect(packed.sort()).toEqual(['THIRD-PARTY-NOTICES.txt', 'cli.js', 'lib', 'main.js', 'package.json']);
 });

@@ -26,8 +26,8 @@ beforeAll(() => {
   packedPaths = files.map(({ path }: { path: string }) => path);
 });
 
-it('the package has at most 7.2 MB when unpacked', () => {
-  expect(unpackedBytes).toBeLessThanOrEqual(7_200_000);
+it('the package has at most 6 MB when unpacked', () => {
+  expect(unpackedBytes).toBeLessThanOrEqual(6_000_000);
 });
 
 it('the package has no script that npm warns about at installation, and at most 20 scripts', () => {

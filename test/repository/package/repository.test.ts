@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../docs/support/pages.js';
 
-const FOLDERS = ['.ci', '.github', 'bench', 'charts', 'dist', 'docs', 'src', 'test', 'tools'];
+const FOLDERS = ['.ci', '.github', 'bench', 'charts', 'dist', 'docs', 'simulator', 'src', 'test', 'tools'];
 const FILES = [
   ...['.gitattributes', '.gitignore', '.node-version', '.npmrc', '.shellcheckrc', 'biome.json', 'cdk8s.yaml'],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'renovate.json'],

@@ -152,10 +152,6 @@ const JSON_CALLS = [
   ['export-programs', 'programs'],
   ['monitoring'],
   ['rehearse', 'no-such.yaml'],
-  ['simulate', 'one.yaml', '--fault', 'master-killed', '--seeds', '1..2'],
-  ['simulate', 'one.yaml', '--fault', 'master-killed', '--explain', '1'],
-  ['simulate', 'one.yaml', '--open'],
-  ['simulate', '--list'],
 ];
 
 test.each(JSON_CALLS.map((words) => [words]))('%j --json prints exactly one JSON document', (words) => {

@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { App, Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { shapeOf } from '../../../simulator/scenarios/shape.js';
 import { sidecarText } from '../../../src/cli/client/run.js';
 import { isServerSet, type KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
@@ -55,10 +54,9 @@ describe('the summary', () => {
     'servers: 3\nsentinels: { separate: { count: 5 } }\nquorum: 4\nclusterDomain: example.org',
     'failover: { detectNodeLoss: true, failoverTimeout: 30s, tiltPeriod: 4s, pollPeriods: { ask: 800ms } }',
     'tls: { secret: { name: tls }, clients: required }\nregistry: example.org\npod: { securityContext: none, terminationGracePeriod: 90s }',
-  ])('gives the same simulation and client settings as the file %j', (text) => {
+  ])('gives the same client settings as the file %j', (text) => {
     const { settings } = parseTopology('shop.yaml', text);
     const input = summarized(serverSetOf(text));
-    expect(shapeOf(input.settings)).toEqual(shapeOf(settings));
     expect(input.client).toEqual(clientFacts(settings));
     expect(sidecarText(input.settings, input.client)).toBe(sidecarText(settings));
   });
@@ -95,14 +93,11 @@ describe('moveProgramsTo()', () => {
 });
 
 describe('the output of a cdk8s app', () => {
-  test('gives client and simulate the same results as the topology file', () => {
+  test('gives client the same results as the topology file', () => {
     const cwd = appFolder();
-    const simulate = ['--fault', 'master-killed', '--explain', '1'];
-    for (const [command = '', ...options] of [['client'], ['simulate', ...simulate]]) {
-      const expected = run([command, 'shop.yaml', ...options], { cwd });
-      expect(expected.status).toBe(0);
-      expect(run([command, 'dist:shop', ...options], { cwd })).toEqual(expected);
-    }
+    const expected = run(['client', 'shop.yaml'], { cwd });
+    expect(expected.status).toBe(0);
+    expect(run(['client', 'dist:shop'], { cwd })).toEqual(expected);
     expect(run(['client', 'dist'], { cwd }).stderr).toContain('Use one of: dist:caches/search, dist:caches/shop.');
   });
 
@@ -150,5 +145,5 @@ test('--cluster reads the running topology', async () => {
   expect((await cluster.run('client', 'shop', ...place)).stdout).toContain('of the Secret vault');
   expect(cluster.calls[0]?.words.slice(0, 4)).toEqual(['--namespace', 'caches', 'get', 'statefulsets']);
   expect((await cluster.run('validate', 'shop', ...place)).stdout).toBe("namespace caches: 'shop' is valid\n");
-  expect((await cluster.run('simulate', 'other', ...place)).stderr).toContain("There is no topology 'other'");
+  expect((await cluster.run('client', 'other', ...place)).stderr).toContain("There is no topology 'other'");
 });

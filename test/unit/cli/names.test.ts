@@ -7,7 +7,6 @@ const FILES = { 'charts/renamed.yaml': 'name: shop\nnamespace: caches\n' };
 test.each([
   ['validate shop', "'shop' is valid"],
   ['synth shop', 'dist/shop new'],
-  ['simulate shop --seeds 1 --fault master-killed', 'master killed'],
 ])('%s finds the topology of that name in charts/', (line, says) => {
   const answer = run(line.split(' '), { cwd: folderWith(FILES) });
   expect(answer).toMatchObject({ status: 0, stdout: expect.stringContaining(says) });

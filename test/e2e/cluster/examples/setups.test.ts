@@ -122,7 +122,6 @@ it('a fleet is deployed, upgraded in staging, and inspected as the output of a c
   // The app differs from the running topology, and `restore` only shows a preview.
   const inspect = example('docs/fleets.md', 'dist/prod:shop', {
     '-n shop': `-n ${contexts.prod}`,
-    ':shop': ':shop --seeds 1',
   });
   expect(await shell.must(inspect, { failures: [1, 1] })).toMatch(/(REDIS_SENTINELS=.*){2}This would restore/s);
 });

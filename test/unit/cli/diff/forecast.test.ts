@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { recorded } from '../../../../simulator/scenarios/measured.js';
 import { compare } from '../../../../src/cli/diff/compare.js';
 import { comparisonText } from '../../../../src/cli/diff/run.js';
 import { TopologyFileError } from '../../../../src/topology-file/problem.js';
@@ -38,11 +37,14 @@ const edits = fc.tuple(lines, lines, edited).map(([before, others, subjects]) =>
 /** Pairs of statements that cannot both be true. They are written for a reader, without the verdict's logic. */
 const CONTRADICTIONS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   'harmless and dangerous': [/No write is lost/, /(is|are) dangerous/],
-  'a short pause and an outage': [/Writes pause for/, /writes fail|cannot connect to|without a master|cannot reach/i],
+  'a short pause and an outage': [
+    /Writes pause during/,
+    /writes fail|cannot connect to|without a master|cannot reach/i,
+  ],
   'completes and cannot': [/are replaced in this order/, /cannot connect to each other|cannot read the existing/],
   'replaces no server and some': [/No running server is replaced/, /Changes in the server pods|Writes pause/],
   'completes and stalls': [/are replaced in this order/, /stalls at the first pod/],
-  'replaced and recreated': [/Writes pause for/, /a new, empty topology/],
+  'replaced and recreated': [/Writes pause during/, /a new, empty topology/],
   'rolling and stopped': [
     /rolling update|replaced in this order|switchover/i,
     /All servers (stop|start)|is down until|cannot start/,
@@ -57,7 +59,7 @@ const CONTRADICTIONS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
 /** Statements that are false for every edit with this result. */
 const FALSE_AFTER: readonly (readonly [after: RegExp, statement: RegExp])[] = [
   [/durable/, /(may lose|loses) (up to )?\d+ s of writes|needs WAIT|loses the writes/],
-  [/stopped/, /Writes pause for|rolling update/],
+  [/stopped/, /Writes pause during|rolling update/],
   [/whenScaled: Delete/, /volumes (stay until|are kept)/],
   [/users/, /must contain the same password/],
 ];
@@ -129,15 +131,10 @@ test.each([
   ['memory: 1Gi', 'servers: 5', 'request 1 CPU instead of 0.6'],
   ['memory: 1Gi', 'stopped: true', 'request no CPU instead of 0.6'],
   ['memory: 1Gi', 'stopped: true', 'request no memory instead of'],
+  ['memory: 1Gi', 'memory: 2Gi', 'Writes pause during a switchover. No write is lost'],
   ['stopped: true', 'memory: 1Gi', 'of memory instead of none'],
   ['memory: 1Gi', 'profile: cache', 'loses all writes until the partition heals'],
   ['memory: 1Gi', 'servers: 5', 'loses all writes until the partition heals, if enough replicas are isolated with it'],
 ])('the change from %s to %s reads "%s"', (before, after, phrase) => {
   expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
-});
-
-test.each(['strict', 'durable'] as const)('a rolling update of %s quotes the pause of that profile', (profile) => {
-  const topology = `profile: ${profile}\npersistence: { size: 8Gi }`;
-  const text = textOf(`${topology}\nmemory: 1Gi`, `${topology}\nmemory: 2Gi`).replaceAll(/\s+/g, ' ');
-  expect(text).toContain(`Writes pause for ${(recorded('rolling restart', profile).gap / 1000).toFixed(2)} s`);
 });

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE, findFault } from '../../../../simulator/scenarios/catalogue.js';
-import { explainRun } from '../../../../simulator/scenarios/explain.js';
-import { rerun } from '../../../../simulator/scenarios/job.js';
 import { type FaultResult, measure } from '../../../../simulator/scenarios/scenario-run.js';
 import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
@@ -14,8 +12,14 @@ const seeds = (of: typeof strict, fault: string, load = UNCONFIRMED): FaultResul
   [1, 2, 3].map((seed) => measure({ shape: of, fault, load }, seed));
 
 it('gives the same result and the same events for the same seed', () => {
-  const once = rerun({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
-  const again = rerun({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
+  const run = () => {
+    const notes: unknown[] = [];
+    const result = measure({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7, (...note) =>
+      notes.push(note),
+    );
+    return { result, notes };
+  };
+  const [once, again] = [run(), run()];
   expect(once.notes.length).toBeGreaterThan(30);
   expect(again).toEqual(once);
 });
@@ -81,47 +85,5 @@ describe('the names of the faults', () => {
     expect(findFault('master cut off with a client')?.name).toBe('node of the master isolated');
     expect(findFault('all stopped and started')?.name).toBe('all pods deleted at once');
     expect(findFault('meteor')).toBeUndefined();
-  });
-});
-
-describe('the explanation of a result', () => {
-  const told = (of: typeof strict, fault: string) => {
-    const { result, notes } = rerun({ shape: of, fault, load: UNCONFIRMED }, 1);
-    return explainRun(of, result, notes);
-  };
-
-  it.each([
-    [
-      strict,
-      'master killed',
-      /^agent-0 detected that its server had exited, and started an election\. redis-\d was promoted \d+ ms after the fault\.$/,
-    ],
-    [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's node did not respond, .* 1\.\d+ s after/],
-    [strict, 'node pauses', /^There was no failover\. Writes stalled/],
-    [strict, 'master hangs', /^agent-0 killed its server, which had not replied for 2\.\d+ s\. The election followed/],
-    [strict, 'pod of the master deleted', /^agent-0 switched over to redis-\d: writes were paused for \d+ ms\.$/],
-    [
-      strict,
-      'node of the master isolated',
-      /only after downAfter \(3 s\).* the isolated master accepted writes until its agent paused them\.$/,
-    ],
-    [
-      byDefault,
-      'node of the master isolated',
-      /accepted writes until its replicas' last acknowledgement was 3 s old \(maxLag\)\.$/,
-    ],
-    [
-      cache,
-      'node of the master isolated',
-      /kept accepting writes, because it is not configured to require a replica\.$/,
-    ],
-    [byDefault, 'replica killed', /^There was no failover, and the fault did not interrupt writes\.$/],
-    [
-      byDefault,
-      'all pods deleted at once',
-      /^No replica was promoted\. redis-\d came back as master [\d.]+ s after the fault\.$/,
-    ],
-  ] as const)('matches the expected sentence in case %#', (of, fault, sentence) => {
-    expect(told(of, fault)).toMatch(sentence);
   });
 });

@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { line, runSeed } from '../../../../simulator/random/run.js';
-import { rerun } from '../../../../simulator/scenarios/job.js';
-import { urlStateOfRun } from '../../../../simulator/scenarios/report.js';
 import { InteractiveSession } from '../../../../simulator/scenarios/session.js';
 import { narrationAt, STORIES } from '../../../../simulator/scenarios/stories.js';
-import { DEFAULT_URL_STATE, parseUrlState } from '../../../../simulator/scenarios/url-state.js';
+import { DEFAULT_URL_STATE } from '../../../../simulator/scenarios/url-state.js';
 import { ledgerOf, viewOf } from '../../../../simulator/scenarios/view.js';
-import { shape, UNCONFIRMED } from './support.js';
 
 const KILLED = { ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };
 
@@ -38,14 +35,6 @@ describe('a session', () => {
     expect(session.now).toBeGreaterThan(9000);
     session.stepBack();
     expect(session.now).toBe(9000);
-  });
-
-  it('reproduces a run of the CLI, event by event', () => {
-    const strict = shape('name: strict\nprofile: strict');
-    const { notes } = rerun({ shape: strict, fault: 'node lost', load: UNCONFIRMED }, 4);
-    const { urlState } = parseUrlState(urlStateOfRun({ profile: 'strict' }, 'node lost', 4));
-    const last = notes.at(-1)?.at as number;
-    expect(new InteractiveSession({ ...urlState, time: last }).notes).toEqual(notes);
   });
 
   it('reproduces a schedule of npm run simulate, event by event', () => {

@@ -53,7 +53,7 @@ describe('pod placement', () => {
 
   it('fails with too few nodes if the spread is required', () => {
     expect(() => shape('servers: 5', { nodes: 3 })).toThrow(
-      "--nodes must be at least 5, got 3. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.",
+      "The number of nodes must be at least 5, got 3. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.",
     );
     expect(shape('servers: 5\nspread: preferred', { nodes: 3 }).places.nodeOf).toEqual([0, 1, 2, 0, 1]);
   });

@@ -18,7 +18,6 @@ const FULL: Required<UrlState> = {
     { at: 9000, act: 'node-of-the-master-isolated' },
     { at: 12_000, act: 'cut:0:1' },
   ],
-  awake: 8000,
   time: 9500,
   test: 'many',
   story: 'killed',
