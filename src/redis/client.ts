@@ -4,6 +4,8 @@ import { type Endpoint, formatAddress } from './endpoint.js';
 import { type Info, infoIn, parseInfo } from './info.js';
 import { describe, type Failure, type Outcome, type Reply } from './outcome.js';
 
+
+
 /** The error of a command that was not sent, got no reply, or got an error reply. */
 export class CommandFailed extends Error {
   constructor(
@@ -60,38 +62,6 @@ export class RedisClient {
   }
 }
 
-/** A connection for frequent requests. It is opened on demand, and again after any failure. */
-export class PolledConnection {
-  private connection?: Connection;
-
-  /** @param endpoint called for each connection, because passwords and certificates can change */
-  constructor(
-    private readonly endpoint: () => Endpoint,
-    private readonly timeoutMs: number,
-  ) {}
-
-  /**
-   * Sends a command, and returns its reply as text.
-   * @throws CommandFailed - if there is no reply in time, or the reply is an error
-   */
-  async ask(...command: string[]): Promise<string> {
-    if (!this.connection || this.connection.state === 'closed') {
-      this.connection = Connection.open({ ...this.endpoint(), connectTimeoutMs: this.timeoutMs });
-    }
-    const { connection } = this;
-    const outcome = await connection.send(command, this.timeoutMs);
-    if (outcome.kind === 'reply') return String(outcome.reply);
-    connection.close();
-    throw new CommandFailed(
-      `${connection.endpoint.host}:${connection.endpoint.port}: ${describe(outcome)}`,
-      outcome.kind,
-    );
-  }
-
-  close(): void {
-    this.connection?.close();
-  }
-}
 
 const QUERY_TIMEOUT_MS = 10_000;
 

@@ -11,7 +11,7 @@ import { describeReplacement, newDumpName, type Replacement } from '../../contra
 import type { cutoverCommand } from '../commands/recovery.js';
 import { interruptible, type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
-import { MoverPod } from '../shared/feeder-pod.js';
+import { MoverPod } from '../shared/mover-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { type KubeObject, matches, type Pod, type Resource } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';

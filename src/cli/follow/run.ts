@@ -3,7 +3,8 @@ import type { followCommand } from '../commands/recovery.js';
 import { summarizeSite } from '../promote/run.js';
 import type { OptionsOf } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
-import { BridgePod, progressTo } from '../shared/feeder-pod.js';
+import { BridgePod } from '../shared/bridge-pod.js';
+import { progressTo } from '../shared/feeder-pod.js';
 import { targetOf } from '../shared/target.js';
 import { withSteps } from '../shared/terminal.js';
 

@@ -5,7 +5,8 @@ import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { TlsConnectOptions } from '../../redis/endpoint.js';
 import { nameOf } from './addresses.js';
 import type { RehearsedManifest } from './manifest.js';
-import { type LocalPod, REHEARSAL_USER, type SecretValue } from './pod.js';
+import type { LocalPod } from './pod.js';
+import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
 
 /** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
 export interface RehearsalEndpoints {

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '../../redis/connection.js';
+import { MasterWatch } from '../../redis/master-watch.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
-import { MasterWatch, ReconnectingConnection } from '../../redis/reconnecting-connection.js';
+import { ReconnectingConnection } from '../../redis/reconnecting-connection.js';
 import type { RehearsalEndpoints } from './endpoints.js';
 import { type ClientLogin, COMMAND_TIMEOUT_MS, discoveryOf, type RehearsalView } from './view.js';
 

@@ -5,7 +5,7 @@ import { hasReadOnlyData, isRestoring, isSyncedStandby } from '../../contract/re
 import { type DataSummary, describeReplacement, whyNotReplace } from '../../contract/replacement.js';
 import { incarnationsOf } from '../shared/agents.js';
 import type { BackupJobs } from '../shared/backup-jobs.js';
-import { BridgePod } from '../shared/feeder-pod.js';
+import { BridgePod } from '../shared/bridge-pod.js';
 import type { ObservedPod } from '../status/observation.js';
 import { observeMembers } from '../status/observe.js';
 import { type PinnedSelector, pinSelector } from './pin-selector.js';

@@ -7,7 +7,7 @@ import { BRIDGE_STATUS_PORT, MOVER_PORT } from '../../contract/ports.js';
 import { type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
 import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS, SITE_STATUS_VERSION } from '../../contract/site.js';
 import { isSiteRecord, movedTo, newestWriter, type WriterRecord } from '../../contract/writer.js';
-import { BridgePod } from '../shared/feeder-pod.js';
+import { BridgePod } from '../shared/bridge-pod.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { newestFirst, type Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';

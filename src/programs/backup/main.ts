@@ -16,7 +16,7 @@ import { feederOptions, tlsIn } from '../replication/feeder-settings.js';
 import { createLogger, withoutRepeats } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
-import { fetchArchiveStatus, serveArchive } from './archive/archive.js';
+import { fetchArchiveStatus, serveArchive } from './archive/serve.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/load.js';

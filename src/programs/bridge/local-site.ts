@@ -9,7 +9,7 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import { compareWriters, type WriterRecord } from '../../contract/writer.js';
-import { PolledConnection } from '../../redis/client.js';
+import { PolledConnection } from '../../redis/polled-connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { type Info, infoIn, keyCounts, positionIn, totalKeys } from '../../redis/info.js';
 import { within } from '../../redis/timer.js';

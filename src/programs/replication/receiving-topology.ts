@@ -20,7 +20,7 @@ import { type Info, keyCounts, type ReplicationPosition, totalKeys } from '../..
 import { sendRequest } from '../runtime/http.js';
 import { leadingStatus } from '../runtime/leading-status.js';
 import { retry } from '../runtime/retry.js';
-import { LinkClosed } from './feed-server.js';
+import { LinkClosed } from './replica-link.js';
 import { dataMemory, memoryProblem } from './preflight.js';
 
 export interface ReceivingTopologyOptions {

@@ -1,5 +1,5 @@
 import type { Task } from '../runtime/task.js';
-import type { ReplicaLink } from './feed-server.js';
+import type { ReplicaLink } from './replica-link.js';
 import { CommandFramer } from './framer.js';
 import type { SourceLink } from './source-link.js';
 import { silencePublish } from './translate-command.js';

@@ -3,7 +3,7 @@ import { expect, onTestFinished } from 'vitest';
 import { switchSites } from '../../../src/cli/promote/run.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
-import type { SiteBridge } from '../../../src/cli/shared/feeder-pod.js';
+import type { SiteBridge } from '../../../src/cli/shared/bridge-pod.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import type { BridgeCommand, BridgeEvent, BridgeState, BridgeStatus } from '../../../src/contract/site.js';
 import { Bridge } from '../../../src/programs/bridge/bridge.js';

@@ -1,6 +1,7 @@
 import { createWriteStream, existsSync, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
-import { MasterWatch, type ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import { MasterWatch } from '../../../src/redis/master-watch.js';
+import { type ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { Files } from './background.js';
 import {
   type Access,

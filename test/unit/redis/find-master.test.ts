@@ -2,7 +2,8 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Connection } from '../../../src/redis/connection.js';
-import { MasterWatch, ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import { MasterWatch } from '../../../src/redis/master-watch.js';
+import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { type Discovery, findMaster } from '../../../src/redis/sentinel.js';
 import { FakeServer } from './server.js';
 

@@ -1,18 +1,17 @@
-import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gzipSync } from 'node:zlib';
 import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
 import type { Backup } from '../../../contract/backups/catalog.js';
 import type { ReplicationPosition } from '../../../redis/info.js';
 import { SourceLink } from '../../replication/source-link.js';
-import { fetchText, serveStatus } from '../../runtime/http.js';
 import type { Logger } from '../../runtime/log.js';
-import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
-import { Backoff, retry } from '../../runtime/retry.js';
+import { Backoff } from '../../runtime/retry.js';
 import { folderOf, readIncarnation, type Store } from '../store.js';
 import { type BackupSource, replicaDumps, takeBackup } from '../take.js';
 import { findStartPoint, Recorder } from './recorder.js';
-import { archiveIn, dayOf, nameOf, type Segment, segmentsIn, timeText, windowStart } from './segments.js';
+import { archiveIn, type Segment, segmentsIn, timeText, windowStart } from './segments.js';
+import { UploadQueue } from './upload-queue.js';
+
+
 
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
@@ -235,109 +234,5 @@ class WindowKeeper {
     if (gaps === this.gaps) this.start = last && windowStart(last, segments, backups);
     this.backupNames = names;
     return backups;
-  }
-}
-
-/** How long the last uploads may take after SIGTERM. This is shorter than the pod's grace period. */
-const SHUTDOWN_TIMEOUT_MS = 8000;
-const INCARNATION_POLL_MS = 1000;
-const STATUS_TIMEOUT_MS = 2000;
-
-/**
- * Archives the topology's writes and serves HTTP probes until the pod is terminated. If the topology is recreated,
- * archiving continues in a new folder.
- */
-export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>, port: number): Promise<void> {
-  let archive: Archiver | undefined;
-  let isTerminating = false;
-  let problem = 'The archiver is starting.';
-  const status = (): ArchiveStatus => archive?.status ?? { problem };
-  const onError = ({ message }: Error) => {
-    if (message !== problem) options.log({ event: 'waiting', message });
-    problem = message;
-  };
-  const archiveForever = async () => {
-    while (!isTerminating) {
-      const incarnation = await retry(() => options.source.incarnation(), { delayMs: INCARNATION_POLL_MS, onError });
-      archive = new Archiver({ ...options, incarnation });
-      await archive.run();
-      await archive.stop();
-      archive = undefined;
-    }
-  };
-  await serveStatus(port, status, archiveMetrics);
-  await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
-  isTerminating = true;
-  await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);
-}
-
-export function archiveMetrics({ problem }: ArchiveStatus): string {
-  const healthy = gauge('healthy', 'Whether recent writes can be restored.', flag(problem === undefined));
-  return renderMetrics('redis_sentinel_archive_', [healthy]);
-}
-
-export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {
-  return JSON.parse(await fetchText({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS }));
-}
-
-const FIRST_UPLOAD_RETRY_MS = 500;
-const MAX_UPLOAD_RETRY_MS = 10_000;
-const EMPTY_POLL_MS = 50;
-
-/**
- * Uploads segments (the files of the archive) one at a time and in order, so that no file is ever missing between two
- * others.
- */
-class UploadQueue {
-  uploaded?: Segment;
-  problem?: string;
-  private readonly queue: { readonly segment: Segment; readonly content: Buffer }[] = [];
-  private bytes = 0;
-
-  constructor(
-    private readonly store: Store,
-    private readonly maxBytes: number,
-    private readonly log: Logger<BackupEvent>,
-  ) {}
-
-  get isFull(): boolean {
-    return this.bytes >= this.maxBytes;
-  }
-
-  /** How long the oldest queued segment has been waiting for its upload. */
-  get delaySeconds(): number {
-    const [first] = this.queue;
-    return first ? Date.now() / 1000 - first.segment.end : 0;
-  }
-
-  add(segment: Segment, raw: Buffer): void {
-    const content = gzipSync(raw, { level: 1 });
-    this.bytes += content.length;
-    if (this.queue.push({ segment, content }) === 1) void this.send();
-  }
-
-  /** Waits until the segments that are queued now have been uploaded. */
-  async drain(): Promise<void> {
-    const last = this.queue.at(-1);
-    while (last && this.queue.includes(last)) await sleep(EMPTY_POLL_MS);
-  }
-
-  private async send(): Promise<void> {
-    for (let first = this.queue[0]; first; first = this.queue[0]) {
-      const { segment, content } = first;
-      await retry(() => this.store.within(dayOf(segment)).write(nameOf(segment), [content]), {
-        delayMs: FIRST_UPLOAD_RETRY_MS,
-        maxDelayMs: MAX_UPLOAD_RETRY_MS,
-        onError: ({ message }) => {
-          if (this.problem === undefined) this.log({ event: 'waiting', message });
-          this.problem = message;
-        },
-      });
-      if (this.problem !== undefined) this.log({ event: 'progress', message: 'Uploads have resumed.' });
-      this.problem = undefined;
-      this.uploaded = segment;
-      this.queue.shift();
-      this.bytes -= content.length;
-    }
   }
 }

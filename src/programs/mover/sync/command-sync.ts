@@ -9,9 +9,12 @@ import { ByteClient } from '../byte-client.js';
 import type { Checkpoint, StreamPosition } from '../decide/sync-plan.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
-import { DirtyKeys, KeyFinder, KeyReader, keyId } from './keys.js';
+import { DirtyKeys, keyId } from './keys.js';
+import { KeyFinder } from './key-finder.js';
+import { KeyReader } from './key-reader.js';
 import { offsetOfWriter, type Sync } from './session.js';
-import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
+import type { Sink } from './sink.js';
+import type { StreamWrite, TranslatedWrite } from './stream-write.js';
 
 export interface CommandSyncOptions {
   /** The replication link to the side that accepts writes. Its stream starts at `checkpoint.clean`. */

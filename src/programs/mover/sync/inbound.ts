@@ -1,177 +1,32 @@
-import type { LoadRecord } from '../../../contract/receiving.js';
 import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import {
-  canResume,
-  hashesWithFieldTtls,
-  type Info,
-  positionIn,
-  type ReplicationPosition,
-  totalKeys,
-} from '../../../redis/info.js';
+import { canResume, hashesWithFieldTtls, type Info, positionIn, type ReplicationPosition, totalKeys } from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
-import { FeedServer, newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
+import { newReplicationId } from '../../replication/feed-server.js';
 import { convertDump } from '../../replication/rdb/convert.js';
 import { emptyDump } from '../../replication/rdb/format.js';
 import type { Chunks } from '../../replication/rdb/reader.js';
-import {
-  countFailedCommands,
-  errorCount,
-  InvalidCopy,
-  type ReceivingTopology,
-} from '../../replication/receiving-topology.js';
+import { errorCount } from '../../replication/receiving-topology.js';
 import { SourceLink, SyncRefused } from '../../replication/source-link.js';
 import { NeedsTranslation, StreamMirror } from '../../replication/stream-mirror.js';
 import { retry } from '../../runtime/retry.js';
-import { type Task, withTimeout } from '../../runtime/task.js';
+import { type Task } from '../../runtime/task.js';
 import { ByteClient } from '../byte-client.js';
 import { isCommandUnavailable } from '../commands.js';
 import { whyNotReceive } from '../decide/advice.js';
-import type { StreamPosition } from '../decide/sync-plan.js';
 import { assertCapacity, assertNotCluster } from '../preflight.js';
-import type { MoverOptions, Roles } from '../roles.js';
+import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
-import type { WriterStore } from '../writer-store.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';
-import { ChangedKeys, KeySync } from './key-sync.js';
-import { KeyReader } from './keys.js';
-import { type Follower, offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
+import { ChangedKeys } from './changed-keys.js';
+import { KeySync } from './key-sync.js';
+import { KeyReader } from './key-reader.js';
+import { offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { LinkSink } from './sink.js';
+import { HeadConnector, type HeadLink } from './head-connector.js';
+import { ReceivingFollower } from './receiving-follower.js';
 
-const CONNECT_TIMEOUT_MS = 15_000;
 
-/** Connects the head to the mover as a replica, while the topology is waiting for its data. */
-export class HeadConnector {
-  private feed?: FeedServer;
-
-  constructor(
-    private readonly options: MoverOptions,
-    readonly topology: ReceivingTopology,
-    private readonly store: WriterStore,
-  ) {}
-
-  /**
-   * Makes the head connect to the mover as a replica, and returns that replication link. Any previous link is closed.
-   * No data is changed.
-   */
-  async connect(task: Task): Promise<ReplicaLink> {
-    this.close();
-    // A new listener picks up a renewed certificate.
-    const feed = await FeedServer.listen(this.options.feed);
-    this.feed = feed;
-    const { host } = this.options;
-    const { load } = await this.topology.status();
-    await this.store.orderHead(this.topology.headOrdinal, {
-      order: 'attach',
-      host,
-      port: feed.port,
-      source: load?.source ?? 'unknown',
-    });
-    const problem = `Server ${this.topology.headOrdinal} did not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
-    const link = await withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem);
-    await countFailedCommands(this.topology.head());
-    return link;
-  }
-
-  record({ problem, ...load }: LoadRecord): Promise<void> {
-    return this.store.orderHead(this.topology.headOrdinal, {
-      order: 'record',
-      load: { ...load, problem: problem?.slice(0, 1000) },
-    });
-  }
-
-  close(): void {
-    this.feed?.close();
-  }
-}
-
-/** The replication link from the mover to the head, and the replication IDs that the mover and the source use. */
-export interface HeadLink {
-  readonly link: ReplicaLink;
-  /**
-   * The replication ID that the mover announces to the head. It equals the source's ID only if the stream passes
-   * through unchanged.
-   */
-  readonly replicationId: string;
-  /** The source's replication ID. */
-  readonly source: string;
-}
-
-/** A topology that holds a migration's copy and is read-only. All of its servers are replicas. */
-class ReceivingFollower implements Follower {
-  readonly isFenced = true;
-  private recorded?: string;
-
-  constructor(
-    private readonly head: HeadConnector,
-    private readonly headLink: HeadLink,
-    private readonly task: Task,
-  ) {}
-
-  get endpoint(): Endpoint {
-    return this.head.topology.head();
-  }
-
-  async applied(): Promise<void> {
-    const { offset } = this.headLink.link;
-    while (Number((await queryInfo(this.endpoint)).get('slave_repl_offset')) < offset) await this.task.sleep(2);
-  }
-
-  async verify(needsOnlyMajority = false): Promise<void> {
-    const options = { signal: this.task.signal, needsOnlyMajority };
-    await this.head.topology.verify({ position: await this.position(), errors: 0 }, options);
-  }
-
-  /** Returns 0, because replicas do not evict keys. */
-  async evictedKeys(): Promise<number> {
-    return 0;
-  }
-
-  prepare(sync: Sync): Promise<void> {
-    return this.monitor(sync);
-  }
-
-  /**
-   * Returns the position up to which the replication stream has been sent to the head.
-   *
-   * The result's `database` is always 0. The real value is not needed, because the head sends `SELECT` before the first
-   * write that it replicates after its promotion.
-   */
-  async position(): Promise<StreamPosition> {
-    return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };
-  }
-
-  /**
-   * Reports to the agents whether the copy is complete or has failed. The agents promote the topology only if the copy
-   * is complete.
-   */
-  async monitor({ refusals: [refusal] }: Sync): Promise<void> {
-    const errors = errorCount(await queryInfo(this.endpoint));
-    const failure = `${errors} replicated commands failed. Search the log of server ${this.head.topology.headOrdinal} for CRITICAL to see them.`;
-    const problem = errors > 0 ? failure : refusal;
-    await this.record(problem === undefined ? 'complete' : 'failed', problem);
-    if (errors > 0) throw new NeedsTranslation(failure);
-  }
-
-  /**
-   * Waits until the servers have loaded the initial copy of the data, and records the result.
-   * @param needsOnlyMajority whether the remaining servers may load the copy later. A cutover still waits for them.
-   */
-  async complete(sync: Sync, needsOnlyMajority: boolean): Promise<void> {
-    await this.verify(needsOnlyMajority).catch(async (error: Error) => {
-      if (!(error instanceof InvalidCopy)) throw error;
-      await this.record('failed', error.message);
-      throw new NeedsTranslation(error.message);
-    });
-    await this.monitor(sync);
-  }
-
-  private async record(state: LoadRecord['state'], problem?: string): Promise<void> {
-    if (this.recorded === `${state} ${problem}`) return;
-    await this.head.record({ source: this.headLink.source, state, problem });
-    this.recorded = `${state} ${problem}`;
-  }
-}
 
 /** The state of both sides at the start of an attempt to sync. */
 interface Attempt extends SessionOptions {

@@ -22,7 +22,8 @@ import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';
 import type { Follower, SessionOptions, SyncSession } from './session.js';
-import { ExpiryProbes, MasterSink } from './sink.js';
+import { ExpiryProbes } from './expiry-probes.js';
+import { MasterSink } from './sink.js';
 
 /** Starts copying to the master of the external Redis. Resolves when the copy is complete. */
 export async function startOutbound(roles: Roles, options: SessionOptions): Promise<SyncSession> {

@@ -1,24 +1,16 @@
 import { type Argument, encodeCommands } from '../../../redis/encode.js';
 import type { Reply } from '../../../redis/outcome.js';
-import type { ReplicaLink } from '../../replication/feed-server.js';
-import { CommandFramer, type Frame } from '../../replication/framer.js';
+import type { ReplicaLink } from '../../replication/replica-link.js';
+import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
 import { type ByteClient, errorIn, ServerError } from '../byte-client.js';
 import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
 import { MARKER_KEY, type Marker } from '../marker.js';
-import type { KeyCopy, KeyRef } from './keys.js';
+import type { KeyCopy } from './key-reader.js';
+import { ExpiryProbes } from './expiry-probes.js';
+import { type StreamWrite, type TranslatedWrite } from './stream-write.js';
 
-/** A command of the replication stream that changes data. */
-export interface StreamWrite {
-  readonly frame: Frame;
-  readonly database: number;
-  readonly keys: readonly KeyRef[];
-}
 
-export interface TranslatedWrite extends StreamWrite {
-  /** The write, translated into RESP commands that the receiving server's engine supports. */
-  readonly bytes: Buffer;
-}
 
 /** Applies commands to the side that holds the copy. */
 export interface Sink {
@@ -132,44 +124,4 @@ export class MasterSink implements Sink {
 
 function commandsOf({ frame, bytes }: TranslatedWrite): Buffer[][] {
   return bytes === frame.bytes ? [frame.args] : new CommandFramer().push(bytes).map(({ args }) => args);
-}
-
-/** The commands that have the same effect whether or not their keys exist. */
-const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE']);
-const CHANGES_FIELD_TTLS = /^H(PERSIST|P?EXPIRE(AT)?|GETEX)$/;
-
-/**
- * Detects writes whose key has already expired in the copy. The master that holds the copy expires keys by its own
- * clock. If a forwarded command arrives after its key has expired, it can have a different effect than on the original.
- * To detect this, `EXISTS` or `HEXISTS` (a probe) runs just before the write.
- */
-export class ExpiryProbes {
-  /** @param hasFieldTtls whether any hash has fields with a TTL */
-  constructor(private hasFieldTtls: boolean) {}
-
-  /**
-   * Returns the `EXISTS` and `HEXISTS` commands to run just before a write. If one returns 0, the key or field may have
-   * expired in the copy. All keys of that write must then be copied again.
-   */
-  before({ frame, database, keys }: StreamWrite): Argument[][] {
-    const { name, args } = frame;
-    const options = name === 'SET' ? args.slice(3) : [];
-    const isOverwrite =
-      name === 'SET' ? !options.some((arg) => /^(XX|KEEPTTL|IF..)$/i.test(String(arg))) : OVERWRITES.has(name);
-    if (isOverwrite) return [];
-    const exists = keys.filter((key) => key.database === database).map(({ key }) => ['EXISTS', key]);
-    return [...exists, ...this.fieldsRead(name, args).map((field) => ['HEXISTS', args[1] as Buffer, field])];
-  }
-
-  private fieldsRead(name: string, args: readonly Buffer[]): Buffer[] {
-    if (name === 'HINCRBY') return this.hasFieldTtls ? args.slice(2, 3) : [];
-    if (name !== 'HSETEX' && !CHANGES_FIELD_TTLS.test(name)) return [];
-    const keyword = args.findIndex((arg, index) => index > 1 && /^FIELDS$/i.test(String(arg)));
-    const fields = args.slice(keyword + 2);
-    const keepsTtl = args.slice(2, keyword).some((arg) => /^KEEPTTL$/i.test(String(arg)));
-    this.hasFieldTtls ||= !keepsTtl;
-    if (name !== 'HSETEX') return fields;
-    const isConditional = keepsTtl || args.slice(2, keyword).some((arg) => /^FXX$/i.test(String(arg)));
-    return this.hasFieldTtls && isConditional ? fields.filter((_, index) => index % 2 === 0) : [];
-  }
 }

@@ -6,7 +6,7 @@ import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import { metrics } from '../../../../src/programs/agent/http/metrics.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { event } from '../../../../src/programs/agent/state/events.js';
-import { archiveMetrics } from '../../../../src/programs/backup/archive/archive.js';
+import { archiveMetrics } from '../../../../src/programs/backup/archive/serve.js';
 import { metricsOf } from '../../../../src/programs/mover/attempt.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';

@@ -3,7 +3,7 @@ import { claimOf, type SiteRequest, type SiteStatus } from '../../../../src/cont
 import { type LagMemory, withPosition, withSample } from '../../../../src/programs/bridge/decide/lag.js';
 import { decideRequest } from '../../../../src/programs/bridge/decide/request.js';
 import { decideRoutine } from '../../../../src/programs/bridge/decide/routine.js';
-import { chooseReplica } from '../../../../src/programs/bridge/peer.js';
+import { chooseReplica } from '../../../../src/programs/bridge/peer-server.js';
 import { at, NO_CLAIM, type SiteChanges, siteStatus } from './status.js';
 
 const east = (changes?: SiteChanges) => siteStatus('east', changes);

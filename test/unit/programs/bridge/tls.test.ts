@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
 import { readSettings } from '../../../../src/programs/bridge/settings.js';
 import { FeedServer } from '../../../../src/programs/replication/feed-server.js';
-import { PolledConnection } from '../../../../src/redis/client.js';
+import { PolledConnection } from '../../../../src/redis/polled-connection.js';
 import { freePort } from '../../../support/free-port.js';
 
 const FILES = {
