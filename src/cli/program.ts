@@ -53,29 +53,40 @@ export const program = new Command(PROGRAM)
 /** All commands, in the order in which the help lists them. */
 export const COMMANDS = program.commands as readonly Subcommand[];
 
+program.commandsGroup('Everyday commands:');
 add(local.initCommand, () => import('./init/run.js'));
-add(local.convertCommand, () => import('./convert/run.js'));
-add(local.validateCommand, () => import('./validate/run.js'));
 add(local.synthCommand, () => import('./synth/run.js'));
 add(local.diffCommand, () => import('./diff/run.js'));
-add(local.explainCommand, () => import('./explain/run.js'));
-add(local.rehearseCommand, () => import('./rehearse/run.js'));
 add(operations.verifyCommand, () => import('./verify/run.js'));
 add(operations.statusCommand, () => import('./status/run.js'));
-add(operations.diagnoseCommand, () => import('./diagnose/run.js'));
+add(local.clientCommand, () => import('./client/run.js'));
 add(operations.cliCommand, () => import('./cli/run.js'));
+
+program.commandsGroup('Topology files:');
+add(local.explainCommand, () => import('./explain/run.js'));
+add(local.validateCommand, () => import('./validate/run.js'));
+add(local.convertCommand, () => import('./convert/run.js'));
+add(local.rehearseCommand, () => import('./rehearse/run.js'));
+
+program.commandsGroup('Maintenance:');
 add(operations.switchoverCommand, () => import('./switchover/run.js'));
-add(recovery.cutoverCommand, () => import('./cutover/run.js'));
-add(recovery.promoteCommand, () => import('./promote/run.js'));
-add(recovery.followCommand, () => import('./follow/run.js'));
+add(operations.resizeCommand, () => import('./resize/run.js'));
+add(operations.revokeCommand, () => import('./revoke/run.js'));
+add(operations.pruneCommand, () => import('./prune/run.js'));
+
+program.commandsGroup('Troubleshooting and backups:');
+add(operations.diagnoseCommand, () => import('./diagnose/run.js'));
 add(recovery.recoverCommand, () => import('./recover/run.js'));
 add(recovery.backupCommand, () => import('./backup/run.js'));
 add(recovery.backupsCommand, () => import('./backups/run.js'));
 add(recovery.restoreCommand, () => import('./restore/run.js'));
-add(operations.resizeCommand, () => import('./resize/run.js'));
-add(operations.revokeCommand, () => import('./revoke/run.js'));
-add(operations.pruneCommand, () => import('./prune/run.js'));
-add(local.clientCommand, () => import('./client/run.js'));
+
+program.commandsGroup('Migration and standby sites:');
+add(recovery.cutoverCommand, () => import('./cutover/run.js'));
+add(recovery.promoteCommand, () => import('./promote/run.js'));
+add(recovery.followCommand, () => import('./follow/run.js'));
+
+program.commandsGroup('Other commands:');
 add(local.monitoringCommand, () => import('./monitoring/run.js'));
 add(local.exportProgramsCommand, () => import('./programs/export.js'));
 add(operations.verifyProgramsCommand, () => import('./programs/verify.js'));

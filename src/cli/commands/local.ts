@@ -97,7 +97,6 @@ export const diffCommand = clusterCommand('diff', {
     'Gives one forecast for the whole change: which pods are replaced, in which order, and whether writes are safe. It then lists the effects on clients, volumes, guarantees and cost. If Kubernetes would reject a change, it shows what to do instead.',
     'OLD and NEW are topology files, names of topologies in charts/, or manifests. Pass manifests as a file, a folder, or - for standard input. Without OLD, NEW is compared with the last output of synth in dist/, or with the running topology (--cluster). Without arguments, all topologies in charts/ are compared.',
     'NEW may be a subfolder of charts/, such as charts/staging. A change that four or more topologies share is shown once; --json lists every topology.',
-    'Exit status: 0 no change, 1 changed, 2 could not compare, 3 dangerous or refused by Kubernetes.',
   ],
   examples: [
     { command: 'diff charts/production.yaml', meaning: 'review an edit before you run synth' },

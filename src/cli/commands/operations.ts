@@ -8,7 +8,6 @@ export const verifyCommand = topologyCommand('verify', {
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--keep] [--timeout TIME]',
   notes: [
     "First checks that every object of the topology exists. With FILE, it then runs the verification Job that synth would write. With NAME, it runs a copy of the topology's newest verification Job. The Job is deleted when it finishes, or on Ctrl-C. Uses your kubectl (or KUBECTL).",
-    'Exit status: 0 healthy, 1 unhealthy, 2 unknown.',
   ],
   examples: [
     { command: 'verify charts/production.yaml', meaning: 'after kubectl apply' },
@@ -28,7 +27,7 @@ export const statusCommand = clusterCommand('status', {
   usage: 'FILE|NAME|-A [-n NAMESPACE] [--context CONTEXT] [--watch] [--timeout TIME]',
   notes: [
     'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause of a problem is listed first. Changes nothing. Uses your kubectl (or KUBECTL).',
-    'Exit status: 0 healthy, 1 unhealthy or degraded, 2 unknown. Degraded means that backups or the standby are failing. While a restore or a migration loads data, the topology is read-only but counts as healthy, unless the load has failed.',
+    'A topology is degraded, and the command exits with 1, if its backups or its standby are failing. While a restore or a migration loads data, the topology is read-only but counts as healthy, unless the load has failed.',
   ],
   examples: [
     { command: 'status production', meaning: 'a topology by its name' },
@@ -48,7 +47,7 @@ export const diagnoseCommand = topologyCommand('diagnose', {
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--scan TIME] [--bundle FILE]',
   notes: [
     'Runs the checks of status, measures every server for 3 s, and scans the keys of one replica. Lists the most likely cause first, with its evidence and a fix. Changes nothing, and never scans the master.',
-    'Exit status: 0 no problem, 1 a problem was found, 2 unknown. Uses your kubectl (or KUBECTL), and needs the permissions of status, and permission to create pods/exec.',
+    'Exits with 1 if it finds a problem. Uses your kubectl (or KUBECTL), and needs the permissions of status, and permission to create pods/exec.',
   ],
   examples: [
     { command: 'diagnose production', meaning: 'find the cause of an incident' },

@@ -58,7 +58,7 @@ export const cutoverCommand = topologyCommand('cutover', {
   .addOption(YES);
 
 export const promoteCommand = topologyCommand('promote', {
-  summary: 'Makes a standby the active site, by a planned switch or by force',
+  summary: 'Experimental: makes a standby the active site, by a planned switch or by force',
   usage: 'FILE|NAME [--context CONTEXT] --from-context CONTEXT|--force [--yes]',
   notes: [
     "For topologies with 'standbyOf'. --context and --namespace name the site to promote.",
@@ -78,7 +78,7 @@ export const promoteCommand = topologyCommand('promote', {
   .addOption(YES);
 
 export const followCommand = topologyCommand('follow', {
-  summary: "Replaces a site's data with that of the active site, and makes it the standby",
+  summary: "Experimental: replaces a site's data with the active site's, as its standby",
   usage: 'FILE|NAME [--context CONTEXT] [--skip-dump] [--yes]',
   notes: [
     "For topologies with 'standbyOf'. After a forced promotion, for example, the old active site may have writes that the new one lacks. They are kept until you discard them with this command. The command first dumps the data to a server's volume, and prints the path.",

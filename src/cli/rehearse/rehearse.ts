@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
 import { RELAY_MASTER_PORT } from '../../contract/ports.js';
 import { alignColumns, alignRow } from '../../contract/table.js';
-import type { VerificationEvent } from '../../contract/verification.js';
+import type { CheckReport, VerificationEvent } from '../../contract/verification.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { inSeconds } from '../shared/phrases.js';
 import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
@@ -38,6 +38,9 @@ export interface RehearsalEvent extends RehearsalFigures {
   readonly what: string;
   readonly detail: string;
 }
+
+/** The checks of the first verification whose results are printed. */
+const SHOWN_CHECKS = ['get-missing', 'set-get', 'del-get'];
 
 /** How long the clients write before a fault is injected. */
 const WRITE_BEFORE_FAULT_MS = 1000;
@@ -92,7 +95,7 @@ class Scenario {
     this.rehearsal.start();
     this.emit('started', `${this.rehearsal.pods.length} pods, all at once`);
     const master = await this.healthy();
-    await this.verify();
+    this.showCommands(await this.verify());
     if (keepUntil) {
       this.printConnection(master);
       await keepUntil();
@@ -202,18 +205,26 @@ class Scenario {
     return master;
   }
 
-  private async verify(): Promise<void> {
+  private async verify(): Promise<CheckReport[]> {
     const result = await this.rehearsal.verify();
     if (!result) {
       this.emit('not verified', 'the manifest has no verification Job');
-      return;
+      return [];
     }
     const events = parseLog<VerificationEvent>(result.output);
     if (result.code !== 0) {
       const text = events.map(({ message }) => message).join('\n') || result.output;
       throw new Error(`the verification exited with code ${result.code}:\n${text}`);
     }
-    this.emit('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
+    const checks = events.flatMap((each) => (each.event === 'check' ? [each.check] : []));
+    this.emit('verified', `${checks.length} checks, all passed`);
+    return checks;
+  }
+
+  private showCommands(checks: readonly CheckReport[]): void {
+    for (const { name, found } of checks) {
+      if (SHOWN_CHECKS.includes(name)) this.emit(name, `through Sentinel: ${found}`);
+    }
   }
 
   private emit(what: string, detail: string, figures?: RehearsalFigures): void {

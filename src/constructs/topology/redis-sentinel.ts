@@ -14,13 +14,12 @@ import { clientVariables } from '../access/client-facts.js';
 import { addConfigMap, metadata } from '../kube/objects.js';
 import { holdsPrograms } from '../kube/program.js';
 import type { TopologyResource, TopologyService, TopologyWorkload } from '../kube/resource.js';
-import type { VerificationOptions } from '../verification/verification-options.js';
 import { FinalValidation } from './final/validation.js';
 import { addMounts, type Mounts } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
 import { addCorePolicies } from './parts/network-policies.js';
-import { addVerification, VERIFICATION_ID } from './parts/verification.js';
+import { addVerification } from './parts/verification.js';
 import {
   addMemberServices,
   addPodAccount,
@@ -38,9 +37,10 @@ import { topologyWarnings } from './warnings.js';
 /**
  * Redis or Valkey servers with Sentinel, and the Kubernetes objects that they need.
  *
- * One server is the master and the others are its replicas. If the master fails, a majority of the Sentinels promotes a
- * replica. Replication is asynchronous, and `profile` determines which writes a failure can lose. No failover is
- * possible while a majority of the Sentinels is down.
+ * One server is the master and the others are its replicas. The Sentinels detect a failed master, and the agents in the
+ * pods elect and promote a replica. In the profiles `default` and `cache`, the Sentinels can also promote one. No
+ * failover is possible while a majority of the Sentinels is down. Replication is asynchronous, and `profile` determines
+ * which writes a failure can lose.
  *
  * Without `auth`, you must create the Secret `<name>-auth` yourself. The master has no fixed host or URL, so connect
  * applications with `bind()`, or set `access.master` and use `masterAddress`.
@@ -83,12 +83,13 @@ export class RedisSentinel extends RedisSentinelReference {
   readonly readService?: TopologyService;
   /** The NetworkPolicy of the servers and Sentinels. Undefined with `Network.none()`. */
   readonly networkPolicy?: TopologyResource;
+  /** The verification Job. Undefined unless the prop `verification` is set. */
+  readonly verification?: TopologyResource;
 
   /** @internal */
   readonly mounts: Mounts;
 
   private readonly validation: FinalValidation;
-  private programsChart?: Chart;
 
   /**
    * Creates the objects of the topology.
@@ -124,7 +125,7 @@ export class RedisSentinel extends RedisSentinelReference {
     addMover(context, this.mounts);
     addBridge(context, this.mounts);
     addBackups(context, this.mounts);
-    if (settings.verification) this.addVerification(settings.verification);
+    if (settings.verification) this.verification = addVerification(context, this.mounts, settings.verification);
 
     this.validation = new FinalValidation(this, context.objects, topologyWarnings(props));
     this.node.addValidation(this.validation);
@@ -149,28 +150,6 @@ export class RedisSentinel extends RedisSentinelReference {
     return this.validation.warnings;
   }
 
-  /** The verification Job. Undefined unless the prop `verification` is set or `addVerification()` was called. */
-  get verification(): TopologyResource | undefined {
-    return this.node.tryFindChild(VERIFICATION_ID) as TopologyResource | undefined;
-  }
-
-  /**
-   * Adds a Job that connects like an application and checks that the topology is healthy. If the topology has ACL
-   * users, set the prop `verification` instead.
-   *
-   * @returns The Job.
-   * @throws {@link TopologyValidationError} if the options are invalid, the Job was already added, or the topology has
-   * ACL users.
-   *
-   * @example
-   * cache.addVerification({ readyTimeout: Duration.minutes(10) });
-   */
-  addVerification(options: VerificationOptions = {}): TopologyResource {
-    const job = addVerification(this.context, this.mounts, options);
-    if (this.programsChart) this.moveProgramsTo(this.programsChart);
-    return job;
-  }
-
   /**
    * Moves the ConfigMaps with the pods' minified code into another chart, so that cdk8s writes them to a separate file.
    * Apply both files. Several topologies can share the chart.
@@ -187,7 +166,6 @@ export class RedisSentinel extends RedisSentinelReference {
           'Give both the same namespace, because a pod can only mount ConfigMaps of its own namespace.',
       );
     }
-    this.programsChart = chart;
     const programs = this.context.objects.filter((object) => object.chart !== chart && holdsPrograms(object.generated));
     for (const program of programs) program.moveTo(chart);
   }

@@ -1,79 +1,56 @@
-// The verification Job, which checks whether a topology is healthy. It is bundled into one file and runs on the stock
-// `node` image.
-//
-// Exit code 0 (healthy): every check passed.
-//
-// Exit code 1 (unhealthy): at least one check found a problem.
-// - A value, role, quorum, setting, or list of Sentinels or replicas is not as expected.
-// - A server returned an error that an application would also get, such as NOREPLICAS, OOM or NOPERM.
-// - A Sentinel or replica disappeared after the topology was ready.
-// - A drill lost writes that it must not lose, or the topology did not recover within the drill's limit.
-//
-// Exit code 2 (unknown): no problem was found, but health could not be confirmed.
-// - The environment variables are invalid.
-// - The topology was not ready in time: a Sentinel or the master did not reply, the master was unknown, or a replica
-//   was not connected.
-// - A server or Sentinel that a check needs did not reply in time.
-// - The Job received SIGTERM, or the checks timed out.
-// - A drill was refused, or no failover happened during it.
-import type { CheckReport, VerificationEvent, VerificationReport } from '../../contract/verification.js';
-import { createLogger } from '../runtime/log.js';
-import { SettingsError } from '../runtime/settings.js';
-import { messageOf } from './finding.js';
-import { type ProgramSettings, readSettings } from './job-settings.js';
-import { EXIT_CODES, formatCheck, formatWaiting, overall, verify } from './verification.js';
+// The verification Job. It uses the topology as an application does: `client` asks the Sentinels for the master
+// (application.ts), and then sends GET, SET and DEL. The deeper checks are in the check-*.ts files, and run afterwards.
+import type { Check, CheckContext } from './check.js';
+import { Unhealthy } from './finding.js';
+import { runJob } from './job.js';
 
-const log = createLogger<VerificationEvent>('verify');
-const started = new Date();
-const checks: CheckReport[] = [];
-const stop = new AbortController();
+const PURPOSE = 'contract';
+const VALUE = 'written by the verification';
 
-const listener = {
-  waiting: (text: string, name?: string) => log({ event: 'waiting', message: formatWaiting(text, name) }),
-  checked: (check: CheckReport) => {
-    checks.push(check);
-    log({ event: 'check', message: formatCheck(check), check });
-  },
-};
+export const BASIC_CHECKS = [
+  { name: 'ping', run: ping },
+  { name: 'get-missing', run: getMissing },
+  { name: 'set-get', run: setThenGet },
+  { name: 'del-get', run: delThenGet },
+] as const satisfies readonly Check[];
 
-process.once('SIGTERM', () => stop.abort(new Error('the verification was terminated by SIGTERM')));
+runJob(BASIC_CHECKS);
 
-void main().then((code) => process.exit(code));
-
-async function main(): Promise<VerificationReport['exitCode']> {
-  let master: string | null = null;
-  try {
-    const settings = readSettingsOrReport();
-    if (settings) master = await verify(settings, listener, stop.signal);
-  } catch (error) {
-    // A bug in this program gives no information about the topology, so the verdict is unknown.
-    listener.checked({ name: 'verification', verdict: 'unknown', milliseconds: 0, found: messageOf(error) });
-  }
-  const verdict = overall(checks);
-  const report: VerificationReport = {
-    report: 'redis-sentinel-verification',
-    version: 1,
-    topology: process.env.TOPOLOGY ?? '',
-    mode: process.env.MODE ?? 'verify',
-    verdict,
-    exitCode: EXIT_CODES[verdict],
-    startedAt: started.toISOString(),
-    milliseconds: Date.now() - started.getTime(),
-    master,
-    checks,
-  };
-  log({ event: 'report', message: `${report.topology}: ${verdict}`, report });
-  return report.exitCode;
+async function getMissing({ client, keys }: CheckContext): Promise<string> {
+  expectReply('GET of a key that was never set', await client.ask('GET', keys.name('missing')), null);
+  return 'GET of a missing key returns null';
 }
 
-function readSettingsOrReport(): ProgramSettings | undefined {
-  try {
-    return readSettings(process.env);
-  } catch (error) {
-    if (!(error instanceof SettingsError)) throw error;
-    for (const found of error.problems) {
-      listener.checked({ name: 'environment', verdict: 'unknown', milliseconds: 0, found });
-    }
-    return undefined;
-  }
+async function setThenGet({ client, keys }: CheckContext): Promise<string> {
+  const key = keys.toWrite(PURPOSE);
+  expectReply('SET', await client.ask('SET', key, VALUE), 'OK');
+  expectReply('GET of the key just set', await client.ask('GET', key), VALUE);
+  expectReply('TTL of a key set without expiry', await client.ask('TTL', key), -1);
+  return 'SET stores a value without a TTL, and GET returns it';
+}
+
+async function delThenGet({ client, keys }: CheckContext): Promise<string> {
+  const key = keys.toWrite(PURPOSE);
+  expectReply('DEL of the test key', await client.ask('DEL', key), 1);
+  expectReply('GET of the key just deleted', await client.ask('GET', key), null);
+  return 'DEL removes the key, and GET returns null';
+}
+
+async function ping({ client }: CheckContext): Promise<string> {
+  // The first command also finds the master and connects, so time it separately.
+  const connecting = Date.now();
+  await client.ask('PING');
+  const connected = Date.now();
+  const reply = await client.ask('PING');
+  expectReply('PING', reply, 'PONG');
+  return `PONG in ${Date.now() - connected} ms (found and connected in ${connected - connecting} ms)`;
+}
+
+function expectReply(command: string, reply: unknown, expected: string | number | null): void {
+  if (reply === expected) return;
+  throw new Unhealthy(
+    `${command} returned ${JSON.stringify(reply)}`,
+    JSON.stringify(expected),
+    'check for a renamed command, or for another client that writes the same keys',
+  );
 }

@@ -3,11 +3,11 @@ import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
 import { type Check, type CheckContext, TestKeys } from './check.js';
-import { clientServices, delThenGet, getMissing, ping, setThenGet } from './check-clients.js';
 import { sameData } from './check-data.js';
 import { heldReplies, noBypass, relayAddresses } from './check-durability.js';
 import { failoverPossible } from './check-failover.js';
 import { certificates, noPassword, wrongPassword } from './check-security.js';
+import { clientServices } from './check-services.js';
 import {
   quorum,
   readOnlyReplicas,
@@ -39,6 +39,7 @@ export interface VerificationListener {
  */
 export async function verify(
   settings: ProgramSettings,
+  basicChecks: readonly Check[],
   listener: VerificationListener,
   stop: AbortSignal,
 ): Promise<string | null> {
@@ -52,7 +53,8 @@ export async function verify(
   };
   const deadline = Date.now() + settings.readyTimeoutSeconds * 1000;
   const ready = await becomeReady(settings, recordingListener, stop);
-  if (ready !== undefined) await runChecks(settings, recordingListener, stop);
+  if (ready !== undefined)
+    await runChecks(settings, [...basicChecks, ...deeperChecks(settings)], recordingListener, stop);
   if (ready !== undefined && settings.services.length > 0 && checks.every(({ verdict }) => verdict === 'healthy')) {
     recordingListener.checked(await timedCheck('services', () => clientServices(settings, deadline, stop)));
   }
@@ -80,7 +82,12 @@ async function becomeReady(
   return ready;
 }
 
-async function runChecks(settings: ProgramSettings, listener: VerificationListener, stop: AbortSignal): Promise<void> {
+async function runChecks(
+  settings: ProgramSettings,
+  checks: readonly Check[],
+  listener: VerificationListener,
+  stop: AbortSignal,
+): Promise<void> {
   const client = new ApplicationConnection(settings);
   const keys = new TestKeys();
   let survey: Promise<Survey> | undefined;
@@ -94,7 +101,7 @@ async function runChecks(settings: ProgramSettings, listener: VerificationListen
       return survey;
     },
   };
-  for (const check of checksFor(settings)) listener.checked(await runCheck(check, context, end));
+  for (const check of checks) listener.checked(await runCheck(check, context, end));
 
   const left = await cleanUp(context);
   if (left !== undefined) listener.checked(left);
@@ -165,10 +172,6 @@ function describe(survey: Survey): string {
 }
 
 const ALWAYS: readonly Check[] = [
-  { name: 'ping', run: ping },
-  { name: 'get-missing', run: getMissing },
-  { name: 'set-get', run: setThenGet },
-  { name: 'del-get', run: delThenGet },
   { name: 'sentinels', run: sentinelsAgree },
   { name: 'sentinel-mesh', run: sentinelMesh },
   { name: 'quorum', run: quorum },
@@ -186,8 +189,8 @@ const DURABLE: readonly Check[] = [
   { name: 'no-bypass', run: noBypass },
 ];
 
-/** The checks for a topology, in the order in which they run. */
-function checksFor({ tls, fronts, agentPort, compareKeys }: ProgramSettings): readonly Check[] {
+/** The checks that follow the basic ones, in the order in which they run. */
+function deeperChecks({ tls, fronts, agentPort, compareKeys }: ProgramSettings): readonly Check[] {
   return [
     ...ALWAYS,
     ...(agentPort ? [{ name: 'failover', run: failoverPossible }] : []),

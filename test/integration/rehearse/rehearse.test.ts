@@ -15,7 +15,7 @@ test('reports a crash and a switchover, verifies each, and exits with 0', async 
   expect(await rehearse(objectsOf(RECEIVING), options), lines.join('\n')).toBe(0);
   const told = lines.flatMap((line) => /^ {2}\+ *[\d.]+ s {2}(\S+(?: \S+)*)/.exec(line)?.[1] ?? []);
   expect(told).toEqual([
-    ...['started', 'healthy', 'verified'],
+    ...['started', 'healthy', 'verified', 'get-missing', 'set-get', 'del-get'],
     ...['killed', 'promoted', 'writing again', 'healthy', 'writes', 'verified'],
     ...['deleting', 'promoted', 'writing again', 'replaced', 'healthy', 'writes', 'verified'],
   ]);

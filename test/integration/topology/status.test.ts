@@ -13,7 +13,7 @@ import { evaluated, untilEvaluated } from './support/status.js';
 function layoutOf(status = ''): string[] {
   return status
     .trim()
-    .replaceAll(/(cache|production)(-\d)?/g, 'NAME')
+    .replaceAll(/(cache|demo)(-\d)?/g, 'NAME')
     .replaceAll(/(?<= )(-|[\d.]+(%| [KM]iB| B| s)?)(?=\s|$)/g, 'VALUE')
     .replaceAll(/ +/g, ' ')
     .split('\n')

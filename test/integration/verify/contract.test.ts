@@ -1,10 +1,10 @@
 // Tests the checks with replies that a real server cannot easily be made to send.
 import { describe, expect, test } from 'vitest';
 import { type Check, type CheckContext, TestKeys } from '../../../src/programs/verify/check.js';
-import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-clients.js';
 import { replicatedWrite } from '../../../src/programs/verify/check-topology.js';
 import { Unhealthy } from '../../../src/programs/verify/finding.js';
 import type { Survey } from '../../../src/programs/verify/survey.js';
+import { BASIC_CHECKS } from './basic-checks.js';
 import { LiveTopology, until } from './live-topology.js';
 
 /** Creates a context whose client returns the given replies to each command in order, and then repeats the last one. */
@@ -17,6 +17,7 @@ function context(answers: Record<string, unknown[]>, more: Partial<CheckContext>
   return { keys: new TestKeys(), client: { ask }, ...more } as unknown as CheckContext;
 }
 
+const [{ run: ping }, { run: getMissing }, { run: setThenGet }, { run: delThenGet }] = BASIC_CHECKS;
 const VALUE = 'written by the verification';
 const HEALTHY = { SET: ['OK'], GET: [VALUE], TTL: [-1] };
 

@@ -1,6 +1,7 @@
 import type { CheckReport } from '../../../src/contract/verification.js';
 import type { DrillSettings } from '../../../src/programs/verify/job-settings.js';
 import { overall, verify } from '../../../src/programs/verify/verification.js';
+import { BASIC_CHECKS } from './basic-checks.js';
 import type { LiveTopology } from './live-topology.js';
 
 /**
@@ -31,7 +32,7 @@ export async function verifyLive(
       if (check.name === when) make();
     },
   };
-  await verify({ ...live.settings, drill }, listener, stop);
+  await verify({ ...live.settings, drill }, BASIC_CHECKS, listener, stop);
   const of = (name: string) => checks.find((check) => check.name === name);
   return { verdict: overall(checks), of, checks, said };
 }

@@ -10,6 +10,12 @@ it('the README states the package version', () => {
   expect(read('README.md')).toContain(`Version ${JSON.parse(read('package.json')).version}`);
 });
 
+it("the README's example is charts/production.yaml", () => {
+  const objectsOf = (text = '') => topologyManifest(parseTopology('production.yaml', text)).objects;
+  const example = blocksOf('README.md').find(({ language }) => language === 'yaml');
+  expect(objectsOf(example?.text)).toEqual(objectsOf(read('charts/production.yaml')));
+});
+
 it('the README shows the real output of diff (`npm run docs` updates it)', () => {
   expect(read('README.md')).toBe(withDiffOutput(read('README.md'), MAIN));
 });

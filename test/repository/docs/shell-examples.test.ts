@@ -14,9 +14,9 @@ const project = () =>
 
 it('getting started creates a topology, its manifests and its connection details', async () => {
   const shell = new Shell(folderWith());
-  await shell.must(example('docs/getting-started.md', 'init charts/production.yaml'));
-  expect(shell.read('dist/production/production.k8s.yaml')).toContain('kind: StatefulSet');
-  expect(await shell.must(example('docs/getting-started.md', 'client production'))).toContain('production-auth');
+  await shell.must(example('docs/getting-started.md', 'init charts/demo.yaml'));
+  expect(shell.read('dist/demo/demo.k8s.yaml')).toContain('kind: StatefulSet');
+  expect(await shell.must(example('docs/getting-started.md', 'client demo'))).toContain('demo-auth');
 });
 
 it('client prints the settings for an application', long, async () => {
@@ -45,7 +45,9 @@ it('export-programs writes a Dockerfile', async () => {
 });
 
 it('a rehearsal passes', long, async () => {
-  expect(await project().must(example('docs/getting-started.md', 'rehearse'))).toContain('checks, all passed');
+  expect(await project().must(example('docs/getting-started.md', 'rehearse', { demo: 'production' }))).toContain(
+    'checks, all passed',
+  );
 });
 
 it.runIf(isInstalled('kubectl', 'sops'))('SOPS encrypts the password', long, async () => {

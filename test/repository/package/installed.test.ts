@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fleetFiles } from '../../support/fleet.js';
 import { Shell } from '../../support/shell.js';
-import { ARCHIVE, example, GIT_URL, PACK } from '../docs/support/examples.js';
+import { ARCHIVE, example, PACK, PACKAGE } from '../docs/support/examples.js';
 import { PAGES } from '../docs/support/pages.js';
 
 // Installs the package into an empty folder from an archive and from a Git URL, as a user would.
@@ -36,8 +36,11 @@ function makeRepository(): string {
 }
 
 const WAYS: [string, () => string][] = [
-  ['an archive', () => `${PACK} && npm init -y\n${example('docs/getting-started.md', '.tgz')}`],
-  ['a Git URL', () => example('docs/getting-started.md', 'git+https', { [GIT_URL]: `git+file://${makeRepository()}` })],
+  ['an archive', () => `${PACK}\n${example('docs/getting-started.md', 'npm install', { [PACKAGE]: ARCHIVE })}`],
+  [
+    'a Git URL',
+    () => example('docs/getting-started.md', 'npm install', { [PACKAGE]: `git+file://${makeRepository()}` }),
+  ],
 ];
 
 describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (_, install) => {
@@ -62,7 +65,8 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
     await shell.must(`git init -q --bare ../origin && git init -q -b main && git remote add origin ../origin
       git config user.name test && git config user.email test@example.org && git config push.default current
       ${PACK}`);
-    await shell.must(example('docs/gitops.md', 'npm install', { [GIT_URL]: ARCHIVE }));
+    await shell.must(example('docs/gitops.md', 'npm install', { [PACKAGE]: ARCHIVE }));
+    await shell.must('npx cdkrs init charts/production.yaml');
     await shell.must(example('docs/gitops.md', 'git commit'));
     const pushed = await shell.must('git -C ../origin ls-tree -r --name-only main');
     expect(pushed).toContain('dist/production/production.k8s.yaml');
@@ -80,7 +84,7 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
     await shell.must(`${PACK} && tar -xf ${ARCHIVE}
       sed -i "s/\\"$(cdkrs --version)\\"/\\"99.0.0\\"/g" package/package.json package/build/cli.js
       tar -czf next.tgz package && cdkrs synth && cp -r dist before`);
-    await shell.must(example('docs/fleets.md', '--prefix next', { [GIT_URL]: '"$PWD/next.tgz"' }));
+    await shell.must(example('docs/fleets.md', '--prefix next', { [PACKAGE]: '"$PWD/next.tgz"' }));
     const preview = await shell.must(example('docs/fleets.md', '.bin/cdkrs diff'), { failures: [1] });
     expect(preview).toMatch(/^staging\/shop: changed.*The library changes from \S+ to 99\.0\.0/s);
     expect((await shell.run('diff -rq before dist')).text.match(/dist\/\w+/g)).toEqual(['dist/staging']);

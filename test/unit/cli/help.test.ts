@@ -33,7 +33,14 @@ test.each(NAMES)('%s --help prints the usage, options, examples and exit codes',
   for (const option of command?.options ?? []) expect(stdout).toContain(option.name);
   for (const example of command?.examples ?? []) expect(stdout).toContain(`cdk8s-redis-sentinel ${example.command}`);
   expect(stdout).toMatch(/Exit status:\n {2}0 /);
+  expect(stdout.match(/Exit status/g)).toHaveLength(1);
   expect(run(['help', name]).stdout).toBe(stdout);
+});
+
+test('the help lists the everyday commands first, in a group of their own', () => {
+  const group = run(['help']).stdout.split('\n\n')[3];
+  expect(group).toMatch(/^Everyday commands:\n {2}init .*\n {2}status /s);
+  expect(group).not.toContain('cutover');
 });
 
 test('all help output fits in 120 columns', () => {

@@ -167,7 +167,7 @@ describe('a topology that sets every prop', () => {
   });
 
   test('applies the pod options to servers, Sentinels, proxies, the mover, the archiver and Jobs', () => {
-    const { all } = synth({ ...EVERY_PROP, auth: Auth.generated() }, (cache) => cache.addVerification());
+    const { all } = synth({ ...EVERY_PROP, auth: Auth.generated(), verification: true });
     const pods = [...all('StatefulSet'), ...all('Deployment'), ...all('Job')].map((one) => one.spec.template);
     expect(pods).toHaveLength(7);
     for (const { metadata, spec } of pods) {
@@ -197,7 +197,7 @@ describe('a topology that sets every prop', () => {
       mountPath: '/etc/redis-sentinel/sentinel-auth',
       readOnly: true,
     });
-    const [verify] = synth(EVERY_PROP, (cache) => cache.addVerification()).one('Job').spec.template.spec.containers;
+    const [verify] = synth({ ...EVERY_PROP, verification: true }).one('Job').spec.template.spec.containers;
     expect(verify.volumeMounts.map(({ name }: PlainObject) => name)).toEqual([
       'program',
       'password',
@@ -258,7 +258,7 @@ describe('a topology that sets every prop', () => {
   });
 
   test('applies the verification options', () => {
-    const { metadata, spec } = synth(EVERY_PROP, (cache) => cache.addVerification(EVERY_OPTION)).one('Job');
+    const { metadata, spec } = synth({ ...EVERY_PROP, verification: EVERY_OPTION }).one('Job');
     const [container] = spec.template.spec.containers;
     expect(metadata.annotations).toMatchObject({ 'kustomize.toolkit.fluxcd.io/force': 'enabled' });
     expect(container.image).toBe('registry.example/node:22');

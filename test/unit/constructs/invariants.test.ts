@@ -12,7 +12,7 @@ const FOLDER = new URL('../../../src/constructs/agent/scripts/', import.meta.url
 const SCRIPTS = readdirSync(FOLDER).map((name) => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') }));
 
 describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
-  const manifest = synth(props, (cache) => cache.verification ?? cache.addVerification());
+  const manifest = synth({ ...props, verification: props.verification || true });
   const { objects, all } = manifest;
   const workloads = objects.filter((object) => object.spec?.template);
   const pods = workloads.map((object) => object.spec.template);

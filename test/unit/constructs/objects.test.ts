@@ -200,7 +200,7 @@ describe('the pods', () => {
   });
 
   test('use the same image for the agent and the Jobs', () => {
-    const { one } = synth({}, (cache) => cache.addVerification());
+    const { one } = synth({ verification: true });
     expect(one('Job').spec.template.spec.containers[0].image).toBe(pod.initContainers[0].image);
   });
 });
@@ -342,7 +342,7 @@ describe('the NetworkPolicy', () => {
   });
 
   test('admits the verification Job as a client', () => {
-    const { one } = synth({}, (cache) => cache.addVerification());
+    const { one } = synth({ verification: true });
     expect(one('Job').spec.template.metadata.labels).toMatchObject(
       one('NetworkPolicy', 'cache').spec.ingress[0].from[1].podSelector.matchLabels,
     );
@@ -420,11 +420,8 @@ describe('escape hatches', () => {
     expect(ApiObject.of(cache).name).toBe(cache.settings.name);
   });
 
-  test('the verification is added by the prop or by the method, but not by both', () => {
+  test('the verification Job gets the TTL of its prop', () => {
     expect(synth({ verification: { ttl: Duration.hours(1) } }).one('Job').spec.ttlSecondsAfterFinished).toBe(3600);
-    expect(() => synth({ verification: true }, (cache) => cache.addVerification())).toThrow(
-      'already has a verification Job',
-    );
   });
 });
 

@@ -139,12 +139,6 @@ it('the exporter logs in as its own user, and does not read the configuration, w
   expect(command).toEqual(expect.arrayContaining(['-redis.user=exporter', '-config-command=-']));
 });
 
-it('the verification must be a prop, since its user is part of the configuration', () => {
-  const add = (options?: object) => () => withUsers(options).cache.addVerification();
-  expect(add()).toThrow("Set the prop 'verification' instead");
-  expect(add({ verification: { drill: Drill.observe() } })).toThrow('cannot be used with ACL users');
-});
-
 describe('an application', () => {
   function bound(options: object, users = USERS) {
     const chart = new Chart(new App(), 'chart', { namespace: 'caches' });

@@ -60,11 +60,8 @@ test('the label managed-by is refused because the commands need it', () => {
   expect(() => synth({ labels: { 'app.kubernetes.io/managed-by': 'us' } })).toThrow('commands recognize');
 });
 
-test('moveProgramsTo() also moves the program of a Job that is added later', () => {
-  const { objects } = synth({}, (cache) => {
-    cache.moveProgramsTo(Testing.chart());
-    cache.addVerification();
-  });
+test('moveProgramsTo() also moves the program of the verification Job', () => {
+  const { objects } = synth({ verification: true }, (cache) => cache.moveProgramsTo(Testing.chart()));
   expect(objects.filter(holdsPrograms)).toHaveLength(0);
 });
 

@@ -44,7 +44,7 @@ export interface AccessOptions {
   /**
    * Makes the Sentinels and servers reachable from outside the cluster, under one host name or IP address. Sentinel
    * returns external addresses to external clients only. Replication, failover and in-cluster clients keep using
-   * in-cluster addresses.
+   * in-cluster addresses. This feature is experimental.
    * @default - Sentinel is only usable inside the cluster
    */
   readonly external?: ExternalAccessOptions;

@@ -15,10 +15,10 @@ import type { PersistenceSettings } from './persistence.js';
 /** The props for disaster recovery in a second cluster. */
 export interface StandbyProps {
   /**
-   * The other site of an active-standby pair. Set it on both sites, each with the other's address. A new topology
-   * starts as a read-only standby, and a running topology stays active. `cdkrs promote` changes the roles without
-   * changing the topology files. To run a site on its own again, set `none`. Do not just remove the key: an active
-   * site's servers would not start.
+   * The other site of an active-standby pair (experimental). Set it on both sites, each with the other's address. A new
+   * topology starts as a read-only standby, and a running topology stays active. `cdkrs promote` changes the roles
+   * without changing the topology files. To run a site on its own again, set `none`. Do not just remove the key: an
+   * active site's servers would not start.
    * @default - no second site
    */
   readonly standbyOf?: OtherSite | 'none';

@@ -1,7 +1,7 @@
 // @module-tag long
 // The tests follow one topology from the quick start to its removal, so they depend on their order.
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { ARCHIVE, example, GIT_URL, PACK } from '../../../repository/docs/support/examples.js';
+import { ARCHIVE, example, PACK, PACKAGE } from '../../../repository/docs/support/examples.js';
 import { CONFIRMED } from '../../../support/shell.js';
 import type { Deployment } from '../support/deployment.js';
 import { Shell } from '../support/documented.js';
@@ -27,10 +27,12 @@ const volumes = (path: string) => shell.must(`kubectl get pvc -o jsonpath='{.ite
 
 it('the quick start installs the package and deploys a topology that passes its checks', async () => {
   await shell.must(PACK);
-  expect(await shell.must(example('README.md', 'npm install'))).toMatch(/healthy.*REDIS_SENTINELS=/s);
+  // The other guides call their topology `production`.
+  const quickStart = example('README.md', 'npm install', { [PACKAGE]: ARCHIVE, demo: 'production' });
+  expect(await shell.must(quickStart)).toMatch(/healthy.*REDIS_SENTINELS=/s);
   // Other tests load the machine, so the agents can take longer to reply than the default timeout of `status` allows.
-  const timeout = { 'status production': 'status production --timeout 30s' };
-  expect(await shell.must(example('docs/getting-started.md', 'kubectl apply', timeout))).toContain(
+  const values = { demo: 'production', 'status production': 'status production --timeout 30s' };
+  expect(await shell.must(example('docs/getting-started.md', 'kubectl apply', values))).toContain(
     'production: healthy',
   );
   expect(await shell.must(example('docs/output-forms.md', 'apply -f'))).not.toContain('created');
@@ -57,7 +59,7 @@ it('the CI checks pass unless dist/ is outdated', async () => {
 
 it('an upgrade to the same version, and the switch to server-side apply, replace no pod', async () => {
   const before = await podIds(production);
-  await shell.must(example('docs/day-2.md', 'npm install', { [GIT_URL]: ARCHIVE }));
+  await shell.must(example('docs/day-2.md', 'npm install', { [PACKAGE]: ARCHIVE }));
   await shell.must(example('docs/day-2.md', 'preview the change'));
   await shell.must(example('docs/gitops.md', '--force-conflicts'));
   await healthy();

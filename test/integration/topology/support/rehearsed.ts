@@ -18,8 +18,7 @@ export interface AgentContext extends RehearsalOptions {
 /** Synthesizes a topology named `cache`, with a verification Job. */
 export function objectsOf(props: RedisSentinelProps = {}): KubeObject[] {
   const chart = new Chart(new App(), 'test');
-  const cache = new RedisSentinel(chart, 'cache', { name: 'cache', ...props });
-  if (!cache.verification) cache.addVerification();
+  new RedisSentinel(chart, 'cache', { name: 'cache', ...props, verification: props.verification || true });
   return chart.toJson();
 }
 

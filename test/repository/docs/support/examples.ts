@@ -1,7 +1,7 @@
 import { read, root } from './pages.js';
 
-/** The placeholder for the URL of this repository. */
-export const GIT_URL = 'git+https://git.example.com/platform/cdk8s-redis-sentinel.git';
+/** The argument of `npm install` in the guides: a tarball before the first release, and then a published version. */
+export const PACKAGE = /npm install (\S+)/.exec(read('README.md'))?.[1] ?? 'no package';
 /** A command that packs the built package into the working directory, as the file `ARCHIVE`. */
 export const PACK = `npm pack --ignore-scripts --silent '${root}'`;
 export const ARCHIVE = `./cdk8s-redis-sentinel-${JSON.parse(read('package.json')).version}.tgz`;
