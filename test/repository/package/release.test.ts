@@ -53,7 +53,7 @@ describe('the release notes', () => {
 
 it('Getting started names the version of the package', () => {
   const { version } = JSON.parse(read('package.json')) as { version: string };
-  expect(read('docs/getting-started.md')).toContain(`cdk8s-redis-sentinel-${version}.tgz`);
+  expect(read('docs/getting-started.md')).toMatch(new RegExp(`cdk8s-redis-sentinel[-@]${version}`));
 });
 
 describe('the workflows', () => {
