@@ -82,7 +82,7 @@ function contradictionsIn(text: string, after: string): string[] {
   ];
 }
 
-test('the forecast for an edit never contradicts itself', () => {
+test('the forecast for an edit never contradicts itself', { tags: 'slow' }, () => {
   const property = fc.property(edits, ([before, after]) => {
     const text = forecast(before, after);
     fc.pre(text !== undefined);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';

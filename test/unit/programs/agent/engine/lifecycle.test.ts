@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { pidFilePath } from '../../../../../src/programs/agent/config/paths.js';
 import { Lifecycle } from '../../../../../src/programs/agent/engine/lifecycle.js';
 import { WaitTracker } from '../../../../../src/programs/agent/report/log.js';
@@ -40,6 +40,9 @@ it.each([
   ['an external SIGKILL', 137, false],
   ['an external SIGTERM', 143, false],
 ])('a server exits with %s (%i) while loading; the file counts as damaged: %s', async (_, status, isBlamed) => {
+  // The agent logs the exit on standard error, which Vitest does not capture.
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
   const context = testContext(['127.0.0.1']);
   const { runDir, dataDir } = context.settings;
   const folder = join(dataDir, 'redis/appendonlydir');
