@@ -33,7 +33,7 @@ export async function replicaOf(master: PlainServer, name: string): Promise<Plai
 export const stall = (replica: PlainServer) => replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
 export const resume = (replica: PlainServer) => replica.ask('CLIENT', 'UNPAUSE');
 
-/** Returns once the relay of `master` has several times waited for its replicas in vain, or once `isOver` is true. */
+/** Returns once the relay of `master` has timed out several times on its replicas, or once `isOver` is true. */
 export async function untilWaitsFail(master: PlainServer, isOver = () => false): Promise<void> {
   const waits = async () => {
     const counts = String(await master.ask('INFO', 'commandstats')).match(/(?<=^cmdstat_wait(aof)?:calls=)\d+/gm);

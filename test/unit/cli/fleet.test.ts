@@ -8,7 +8,7 @@ import { contents, folderWith, HOME, run } from './command.js';
 const FLEET = fleetFiles(join(HOME, 'docs/fleets.md'), 4);
 const BASE = FLEET['charts/_base.yaml'] ?? '';
 
-test('the fleet of docs/fleets.md gets a folder per environment, and diff shows a version bump once per profile', () => {
+test('the fleet of docs/fleets.md gets a folder per environment, and diff shows a version bump once', () => {
   const cwd = folderWith(FLEET);
   expect(run(['synth'], { cwd })).toMatchObject({ status: 0, stderr: '' });
   expect(readdirSync(join(cwd, 'dist'))).toEqual(['dev', 'prod', 'staging']);
@@ -22,11 +22,10 @@ test('the fleet of docs/fleets.md gets a folder per environment, and diff shows 
   const { status, stdout } = run(['diff'], { cwd });
   expect(status).toBe(3);
   expect(stdout.match(/^\S+( topologies)?: changed.*/gm)).toEqual([
-    '7 topologies: changed; it cannot be rolled back',
+    '11 topologies: changed; it cannot be rolled back',
     'dev/team1: changed; one change is dangerous',
-    '4 topologies: changed; it cannot be rolled back',
   ]);
-  expect(stdout).toContain('dev/shop, dev/team2, dev/team3; staging/*\n');
+  expect(stdout).toContain('dev/shop, dev/team2, dev/team3; prod/*; staging/*\n');
   expect(stdout).toContain('NAME-2, NAME-1 and NAME-0 are replaced');
   expect(run(['diff', 'prod/shop'], { cwd }).stdout).toMatch(/^prod\/shop: changed;.*shop-2, shop-1/s);
 });
