@@ -7,9 +7,12 @@ export const KEY_COUNT_PREFIX = 'counted-keys';
 export interface VolumeSummary {
   /** A value that changes if the data changes, or if another pod comes or goes. */
   readonly state: string;
-  readonly server: 'master' | 'running' | 'stopped';
+  /** The state of the server. The `head` receives the data of a read-only topology. */
+  readonly server: 'master' | 'head' | 'running' | 'stopped';
   /** Whether the topology is meant to accept writes. It is not while it is a standby or imports data. */
   readonly isWritable: boolean;
+  /** The last epoch in which the server has had a master or a head. */
+  readonly epoch: number;
   /** The number of servers in the topology. */
   readonly servers: number;
   /** The server's current data. Undefined if it has none. */
@@ -24,8 +27,12 @@ export interface CopySummary {
   readonly lineage?: string;
   /** The epoch of the last write, or the highest possible one if the data does not show it. */
   readonly epoch: number;
-  /** The replication ID and offset of a server that has kept running. */
-  readonly stream?: { readonly id: string; readonly offset: number };
+  /** The last epoch in which a master was chosen by force. */
+  readonly forcedIn?: number;
+  /** The replication ID and offset. For files that were received, `since` is the Unix time in ms of their first sync. */
+  readonly stream?: { readonly id: string; readonly offset: number; readonly since?: number };
+  /** Whether the server has kept running since it got the data, so that `stream` is exact. */
+  readonly isLive?: boolean;
   /** The offset in the last mark of the append-only file, and the number of bytes after that mark. */
   readonly mark?: { readonly offset: number; readonly bytes: number };
   /** The number of keys. Undefined until a server has loaded the data. */
@@ -39,7 +46,18 @@ export interface CopySummary {
 }
 
 /** The data with which a server began its term as the master, before any client could change it. */
-export interface ElectedData {
-  readonly epoch: number;
-  readonly keys?: number;
+export type ElectedData = Pick<CopySummary, 'epoch' | 'keys' | 'stream'>;
+
+export interface ElectionResult {
+  /** The ordinal of the master. */
+  readonly master: number;
+  /** The master's data. Only the master's own agent reports it. */
+  readonly data?: ElectedData;
+}
+
+/** The instructions for counting the keys of data files in the server's container. */
+export interface KeyCountPlan extends Pick<CopySummary, 'findings'> {
+  readonly command: readonly string[];
+  /** The memory that the running server leaves free, in bytes. Undefined if no server holds data. */
+  readonly memoryLimit?: number;
 }

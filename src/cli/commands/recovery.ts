@@ -10,7 +10,7 @@ export const cutoverCommand = topologyCommand('cutover', {
   notes: [
     "The topology must have 'migrateFrom' or 'migrateTo'. The command runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. An interrupted cutover is undone or completed, depending on how far it got. You can repeat the command.",
     "After the cutover, the mover (the migration's pod) copies new writes to the source, so that --back can roll back.",
-    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
+    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods, StatefulSets and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
   examples: [
     { command: 'cutover cache --check', meaning: 'run the preflight checks' },
@@ -64,7 +64,7 @@ export const promoteCommand = topologyCommand('promote', {
     "For topologies with 'standbyOf'. --context and --namespace name the site to promote.",
     'A planned switch demotes the active site, promotes the standby once it has every write, and makes the demoted site the standby. If it is interrupted, repeat the command.',
     'Use --force if the active site is gone. The command prints how many seconds of writes may be missing. If the old active site comes back, it stops accepting writes as soon as it can connect to the promoted site.',
-    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods, and to create pods/exec.',
+    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods and StatefulSets, and to create pods/exec.',
   ],
   examples: [
     { command: 'promote cache --context west --from-context east', meaning: 'a planned switch from east to west' },
@@ -93,7 +93,7 @@ export const followCommand = topologyCommand('follow', {
 
 export const recoverCommand = topologyCommand('recover', {
   summary: 'Compares all volumes, and promotes the best copy if there is no master',
-  usage: 'FILE|NAME [--check | --use POD --state ID | --delete POD/NAME] [--yes]',
+  usage: 'FILE|NAME [--check | --use POD --state ID | --restore POD/NAME] [--yes]',
   notes: [
     "The command prints each server's keys, last write and damage, and the copies that the agents have kept. If there is no master, it recommends the server that loses least, asks for confirmation, salvages damaged files, and promotes that server. It fails if the server then has another number of keys than announced.",
     'To count the keys of a stopped server, the command needs space on its volume for a temporary copy of the data files.',
@@ -104,11 +104,22 @@ export const recoverCommand = topologyCommand('recover', {
     { command: 'recover production', meaning: 'promote the recommended server' },
   ],
 })
-  .addOption(new Option('--check', 'print the table and the recommendation only').conflicts(['use', 'delete']))
+  .addOption(new Option('--check', 'print the table and the recommendation only').conflicts(['use', 'delete', 'admit']))
   .option('--use <POD>', 'promote this server, even if another one is better or a pod is missing')
   .option('--state <ID>', 'with --use, the state that the command has printed; a later change cancels the promotion')
   .option('--stop-at-damage', 'drop the writes after the first damage, so that the data is as it was at one moment')
-  .addOption(new Option('--delete <POD/NAME>', 'delete a kept copy').conflicts('use'))
+  .option('--writable', 'make a read-only topology writable without its bridge, mover or restore Job')
+  .option('--incomplete', 'with --writable, accept the data of an unfinished import')
+  .addOption(new Option('--restore <POD/NAME>', "replace the topology's data with a kept copy").conflicts('use'))
+  .addOption(new Option('--delete <POD/NAME>', 'delete a kept copy').conflicts(['use', 'restore', 'writable']))
+  .addOption(
+    new Option('--admit <POD>', 'let a pod with a new volume join although another pod is missing').conflicts([
+      'use',
+      'restore',
+      'delete',
+      'writable',
+    ]),
+  )
   .addOption(YES);
 
 export const backupCommand = topologyCommand('backup', {

@@ -9,6 +9,8 @@ import { COMPONENT, clientLabels, selector } from '../../contract/names.js';
 import { REDIS_PORT } from '../../contract/ports.js';
 import { describeReplacement, newDumpName, type Replacement } from '../../contract/replacement.js';
 import type { cutoverCommand } from '../commands/recovery.js';
+import { announceBest, elect } from '../recover/election.js';
+import { surveyVolumes } from '../recover/survey.js';
 import { interruptible, type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
 import { MoverPod } from '../shared/mover-pod.js';
@@ -65,9 +67,13 @@ class Cutover {
     if (hasMoved) report(`The ${request.to} already accepts writes.`);
     else if (!request.force) await this.check(switches);
     if (hasMoved && switches.length === 0) return;
+    const isForcedPromotion = request.force && !hasMoved && mover.isTopology(request.to);
+    const survey = isForcedPromotion ? await surveyVolumes({ name: mover.topology, kubectl }) : undefined;
+    const best = survey && announceBest(survey, report);
     await this.announce(this.describeChange(hasMoved));
     // From here on, Ctrl-C does not abort the cutover. An abort could leave applications on a side that refuses writes.
-    await interruptible((signal) => this.move(switches, hasMoved, signal));
+    const move = () => interruptible((signal) => this.move(switches, hasMoved, signal));
+    return survey && best ? report(await elect(survey, best, move)) : move();
   }
 
   private async check(switches: readonly ServiceSwitch[]): Promise<void> {

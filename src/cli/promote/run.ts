@@ -10,12 +10,14 @@ import {
 } from '../../contract/site.js';
 import { movedTo } from '../../contract/writer.js';
 import type { promoteCommand } from '../commands/recovery.js';
+import { announceBest, elect } from '../recover/election.js';
+import { surveyVolumes } from '../recover/survey.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
 import { BridgePod, type SiteBridge } from '../shared/bridge-pod.js';
 import { progressTo } from '../shared/feeder-pod.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { targetOf } from '../shared/target.js';
+import { type Target, targetOf } from '../shared/target.js';
 import { withSteps } from '../shared/terminal.js';
 
 export async function run(operand: string, options: OptionsOf<typeof promoteCommand>): Promise<void> {
@@ -32,7 +34,7 @@ export async function run(operand: string, options: OptionsOf<typeof promoteComm
       report(change);
       if (!options.yes) await confirm();
     };
-    if (force) return promoteByForce(bridge, report, announce);
+    if (force) return promoteByForce({ name, kubectl }, bridge, report, announce);
     const place = { context: fromContext ?? kubectl.context, namespace: fromNamespace ?? kubectl.namespace };
     const source = new BridgePod(new Kubectl(place), fromName ?? name);
     const [to, from] = await Promise.all([bridge.describe(), source.describe()]);
@@ -41,17 +43,23 @@ export async function run(operand: string, options: OptionsOf<typeof promoteComm
 }
 
 async function promoteByForce(
+  target: Pick<Target, 'name' | 'kubectl'>,
   bridge: BridgePod,
   report: (line: string) => void,
   announce: (change: string) => Promise<void>,
 ): Promise<void> {
   const site = await bridge.describe();
-  const status = await bridge.status();
-  const [kept, destroyed] = [summarizeSite(site, status.site), summarizeSite('the other site', status.peer)];
-  if (status.site?.record.role === 'active')
+  const [status, survey] = await Promise.all([bridge.status(), surveyVolumes(target)]);
+  const promote = () => bridge.send({ command: 'force-promote' }, progressTo(report));
+  if (status.site?.record.role === 'active') {
     report(`${site} is already active, so its term (promotion counter) is not raised.`);
-  else await announce(`${describeReplacement({ kept, destroyed })}\n${describeLoss(status)}`);
-  await bridge.send({ command: 'force-promote' }, progressTo(report));
+    return promote();
+  }
+  const best = announceBest(survey, report);
+  const kept = { ...summarizeSite(site, status.site), ...(best && { keys: best.announced.keys }) };
+  const destroyed = summarizeSite('the other site', status.peer);
+  await announce(`${describeReplacement({ kept, destroyed })}\n${describeLoss(status)}`);
+  return best ? report(await elect(survey, best, promote)) : promote();
 }
 
 export interface SwitchOptions {

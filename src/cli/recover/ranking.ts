@@ -15,7 +15,14 @@ export function bestPod(pods: readonly SurveyedPod[]): SurveyedPod | undefined {
   const known = copies.flatMap(({ lineage }) => lineage ?? []);
   const common = known.find((one) => known.filter((other) => other === one).length > known.length / 2);
   if (known.length > 0 && common === undefined) return undefined;
-  return copies.filter(({ lineage = common }) => lineage === common).sort((a, b) => compareCopies(b, a))[0]?.pod;
+  const isHead = ({ volume }: SurveyedPod) => Number(volume?.server === 'head');
+  const own = copies.filter(({ lineage = common }) => lineage === common);
+  return own.sort((a, b) => compareCopies(b, a) || isHead(b.pod) - isHead(a.pod))[0]?.pod;
+}
+
+/** Names the pods whose volumes could not be read. The result is empty if there are none. */
+export function missingPods(pods: readonly SurveyedPod[]): string {
+  return pods.flatMap(({ name, volume }) => (volume ? [] : name)).join(' and ');
 }
 
 /**
@@ -24,13 +31,26 @@ export function bestPod(pods: readonly SurveyedPod[]): SurveyedPod | undefined {
  */
 function compareCopies(one: CopySummary, other: CopySummary): number {
   const lead = comparePositions(one, other) ?? 0;
-  if (lead !== 0 && (lead > 0 ? one : other).damage !== 'inside') return lead;
+  const [later, earlier] = lead > 0 ? [one, other] : [other, one];
+  if (lead !== 0 && (!mayLackOlderWrites(later) || (later.keys && hasReplaced(later, earlier)))) return lead;
   return (one.keys ?? -1) - (other.keys ?? -1) || Number(!one.damage) - Number(!other.damage) || lead;
+}
+
+/** A file that has lost its end and all its marks may end long before the epoch that its record names. */
+function mayLackOlderWrites({ damage, mark, stream }: CopySummary): boolean {
+  return damage === 'inside' || (damage === 'end' && !mark && !stream);
+}
+
+/** Whether an import or a forced promotion has discarded the earlier copy. Its keys then do not count. */
+function hasReplaced({ stream, epoch, forcedIn = 0 }: CopySummary, earlier: CopySummary): boolean {
+  return (stream?.since !== undefined && !earlier.stream) || (earlier.epoch < forcedIn && forcedIn <= epoch);
 }
 
 function comparePositions(one: CopySummary, other: CopySummary): number | undefined {
   if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
   if (one.epoch !== other.epoch) return one.epoch - other.epoch;
+  const sinceOf = ({ stream }: CopySummary) => stream?.since ?? Number.MAX_SAFE_INTEGER;
+  if (one.stream && other.stream && sinceOf(one) !== sinceOf(other)) return sinceOf(one) - sinceOf(other);
   return one.mark && other.mark && (one.mark.offset - other.mark.offset || one.mark.bytes - other.mark.bytes);
 }
 

@@ -1,97 +1,145 @@
 import { createHash } from 'node:crypto';
-import type { ElectedData } from '../../contract/recovery.js';
 import type { recoverCommand } from '../commands/recovery.js';
 import { runInAgent } from '../shared/agents.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
-import type { Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
 import { print, printJson } from '../shared/terminal.js';
-import { bestPod, describePods, type SurveyedPod } from './ranking.js';
-import { NO_TIMEOUT, survey } from './survey.js';
+import { type Candidate, candidateOf, elect } from './election.js';
+import { bestPod, describePods, missingPods, type SurveyedPod } from './ranking.js';
+import { countKeys, NO_TIMEOUT, surveyVolumes, type VolumeSurvey } from './survey.js';
 
 type RecoverOptions = OptionsOf<typeof recoverCommand>;
 
-interface Recovery {
-  readonly kubectl: Kubectl;
-  readonly pods: readonly SurveyedPod[];
+interface Recovery extends VolumeSurvey {
   /** Identifies everything that the table shows. */
   readonly state: string;
-  readonly flags: readonly string[];
+  readonly options: RecoverOptions;
   readonly report: (line: string) => void;
 }
+
+const READ_ONLY =
+  "The topology is read-only, and syncs from its source. If the source is lost, run 'cdkrs promote --force' or 'cdkrs cutover --force'. If neither works, add --writable.";
 
 export async function run(operand: string, options: RecoverOptions): Promise<void> {
   if ((options.use === undefined) !== (options.state === undefined))
     throw new UsageError('--use and --state are needed together. Run the command with --check to see the state.');
+  if (options.incomplete && !options.writable) throw new UsageError('--incomplete needs --writable.');
   if (!options.check) requireConfirmable(options);
-  const target = targetOf(operand, options);
-  const flags = options.stopAtDamage ? ['--stop-at-damage'] : [];
-  const pods = await survey(target, flags);
+  const survey = await surveyVolumes(targetOf(operand, options), options.stopAtDamage ? ['--stop-at-damage'] : []);
+  const { pods } = survey;
   const states = JSON.stringify(pods.map(({ volume }) => volume?.state));
   const state = createHash('sha256').update(states).digest('hex').slice(0, 8);
   const report = (line: string) => options.json || print(line);
   for (const line of describePods(pods)) report(line);
-  const recovery = { kubectl: target.kubectl, pods, state, flags, report };
-  const result = await (options.delete === undefined ? recover(recovery, options) : deleteCopy(recovery, options));
+  const result = await act({ ...survey, state, options, report });
   if (options.json) printJson({ pods, state, result });
   else print(result);
 }
 
-async function recover(recovery: Recovery, { use, state: seen, check, yes }: RecoverOptions): Promise<string> {
-  const { pods, state, report } = recovery;
-  const obstacle = whyNotNeeded(pods);
-  if (obstacle && use === undefined) return obstacle;
-  if (obstacle) throw new Error(obstacle);
+function act(recovery: Recovery): Promise<string> {
+  const { options } = recovery;
+  if (options.delete !== undefined) return deleteCopy(recovery, options.delete);
+  if (options.restore !== undefined) return restoreCopy(recovery, options.restore);
+  return options.admit === undefined ? recover(recovery) : admit(recovery, options.admit);
+}
+
+async function recover(recovery: Recovery): Promise<string> {
+  const { pods, state, report, options } = recovery;
+  const { use, state: seen } = options;
+  const master = pods.find(({ volume }) => volume?.server === 'master');
+  if (master && use === undefined) return `${master.name} is the master, so there is nothing to recover.`;
+  if (master) throw new Error(`Nothing was done, because ${master.name} is the master.`);
+  const best = bestPod(pods) ?? pods.find(isReadOnly);
+  if (isReadOnly(best) && !options.writable && use === undefined)
+    return `${best?.volume?.data ? `${advise(recovery).text}\n` : ''}${READ_ONLY}`;
   const { isClear, text } = advise(recovery);
-  if (check) return text;
+  if (options.check) return text;
   if (use === undefined && !isClear) throw new Error(`Nothing was done. ${text}`);
   if (use !== undefined && seen !== state)
     throw new Error(`Nothing was done, because the state is no longer ${seen}. ${text}`);
-  const chosen = use === undefined ? bestPod(pods) : pods.find(({ name }) => name === use);
-  if (!chosen?.volume) throw new UsageError(`'${use}' is not a reachable server. Use a pod from the table.`);
-  const announced = chosen.volume.data ? chosen.volume.data.keys : 0;
   if (use === undefined) report(text);
-  report(`${chosen.name} will become the master. The other servers will keep their files, and then copy its data.`);
-  if (!yes) await confirm();
-  const step = ['recover', 'apply', chosen.volume.state, ...recovery.flags];
-  const { keys } = await runInAgent<ElectedData>(recovery.kubectl, chosen.name, step, NO_TIMEOUT);
-  const result = `${chosen.name} was elected with ${keys} keys`;
-  if (announced === undefined) return `${result}.`;
-  if (keys === announced) return `${result}, as announced.`;
-  throw new Error(`${result}, but ${announced} were announced. Check the data before you delete any kept copy.`);
-}
-
-function whyNotNeeded(pods: readonly SurveyedPod[]): string | undefined {
-  const master = pods.find(({ volume }) => volume?.server === 'master');
-  if (master) return `${master.name} is the master, so there is nothing to recover.`;
-  if (!pods.some(({ volume }) => volume?.isWritable === false)) return undefined;
-  return "The topology is a standby or is importing data. To make it writable, run 'cdkrs promote' or 'cdkrs cutover'.";
+  return promote(recovery, candidateOf(recovery, findPod(pods, use ?? best?.name)));
 }
 
 /** Returns the recommendation, and whether the command may follow it without `--use`. */
 function advise({ pods, state }: Recovery): { readonly isClear?: boolean; readonly text: string } {
   const best = bestPod(pods);
   const override = (pod = 'POD') => `add --use ${pod} --state ${state}`;
-  const missing = pods.flatMap(({ name, volume }) => (volume ? [] : name)).join(' and ');
+  const missing = missingPods(pods);
   if (missing)
     return {
       text: `Wait for ${missing}, which may have newer data. If that data is lost for good, ${override(best?.name)}`,
     };
-  if (!pods.some(({ volume }) => volume?.data))
+  if (!pods.some(({ volume }) => volume?.data)) {
+    if (pods.every(isReadOnly)) return { isClear: true, text: 'No server has data, so the topology will be empty.' };
     return { text: `No server has data. Restore a backup. To start empty instead, ${override(pods[0]?.name)}` };
+  }
   if (!best) return { text: `The volumes are from different topologies. To choose one, ${override()}` };
   if (pods.some(({ problem }) => problem !== undefined))
     return { text: `Not all keys could be counted. To continue anyway, ${override(best.name)}` };
   return { isClear: true, text: `${best.name} loses least. To choose another server, ${override()}` };
 }
 
-async function deleteCopy({ kubectl, pods, report }: Recovery, options: RecoverOptions): Promise<string> {
-  const copies = pods.flatMap(({ name: pod, volume }) => (volume?.kept ?? []).map(({ name }) => ({ pod, name })));
-  const copy = copies.find(({ pod, name }) => `${pod}/${name}` === options.delete);
-  if (!copy) throw new UsageError(`There is no kept copy '${options.delete}'. Use POD/NAME, as --check prints it.`);
-  report(`${options.delete} will be deleted. It may be the only copy of some writes.`);
+async function promote(recovery: Recovery, candidate: Candidate): Promise<string> {
+  const { kubectl, pods, options, report } = recovery;
+  const { pod } = candidate;
+  if (isReadOnly(pod) && !options.writable) throw new Error(`Nothing was done. ${READ_ONLY}`);
+  if (isReadOnly(pod)) report('The topology will accept writes. Its source is not made read-only.');
+  await ask(recovery, `${pod.name} will become the master. A server with other data keeps its files before it syncs.`);
+  if (!isReadOnly(pod)) return elect(recovery, candidate);
+  // Only the head can end the import. If there is none, any server that has loaded its data can become the head.
+  const isLoaded = ({ volume }: SurveyedPod) => volume?.data && volume.data.damage !== 'inside';
+  const head = pods.find(({ volume }) => volume?.server === 'head') ?? [pod, ...pods].find(isLoaded) ?? pod;
+  const step = ['recover', 'end-import', ...(options.incomplete ? ['--incomplete'] : [])];
+  return elect(recovery, candidate, () => runInAgent(kubectl, head.name, step, NO_TIMEOUT));
+}
+
+async function restoreCopy(recovery: Recovery, path: string): Promise<string> {
+  const { pods, options, report } = recovery;
+  const { pod, name } = findCopy(pods, path);
+  const { keys, findings } = await countKeys(recovery, pod.name, name);
+  for (const finding of findings) report(`${path}: ${finding}`);
+  const content =
+    keys === undefined ? `${pod.name} has too little free memory to count the keys.` : `${path} has ${keys} keys.`;
+  if (options.check) return content;
+  if (keys === 0) throw new Error(`Nothing was done, because ${path} is empty.`);
+  report(`${content} The copy will replace all data of the topology. The server of ${pod.name} restarts to load it.`);
+  return promote(recovery, { pod, announced: { keys }, step: ['restore', name] });
+}
+
+async function deleteCopy(recovery: Recovery, path: string): Promise<string> {
+  const { pod, name } = findCopy(recovery.pods, path);
+  await ask(recovery, `${path} will be deleted. It may be the only copy of some writes.`);
+  await runInAgent(recovery.kubectl, pod.name, ['recover', 'delete', name]);
+  return `${path} was deleted.`;
+}
+
+async function admit(recovery: Recovery, pod: string): Promise<string> {
+  const { name } = findPod(recovery.pods, pod);
+  await ask(recovery, `${name} will stop waiting for the missing pods. Make sure that they are stopped.`);
+  await runInAgent(recovery.kubectl, name, ['recover', 'admit'], NO_TIMEOUT);
+  return `${name} has joined the topology.`;
+}
+
+async function ask({ report, options }: Recovery, change: string): Promise<void> {
+  report(change);
   if (!options.yes) await confirm();
-  await runInAgent(kubectl, copy.pod, ['recover', 'delete', copy.name]);
-  return `${options.delete} was deleted.`;
+}
+
+function isReadOnly(pod: SurveyedPod | undefined): boolean {
+  return pod?.volume?.isWritable === false;
+}
+
+function findPod(pods: readonly SurveyedPod[], name: string | undefined): SurveyedPod {
+  const pod = pods.find((one) => one.name === name);
+  if (!pod?.volume) throw new UsageError(`'${name}' is not a reachable server. Use a pod from the table.`);
+  return pod;
+}
+
+function findCopy(pods: readonly SurveyedPod[], path: string) {
+  const copies = pods.flatMap((pod) => (pod.volume?.kept ?? []).map(({ name }) => ({ pod, name })));
+  const copy = copies.find(({ pod, name }) => `${pod.name}/${name}` === path);
+  if (!copy) throw new UsageError(`There is no kept copy '${path}'. Use POD/NAME, as --check prints it.`);
+  return copy;
 }

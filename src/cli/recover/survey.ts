@@ -1,18 +1,31 @@
-import { KEY_COUNT_PREFIX, type VolumeSummary } from '../../contract/recovery.js';
+import { KEY_COUNT_PREFIX, type KeyCountPlan, type VolumeSummary } from '../../contract/recovery.js';
 import { keysIn } from '../../redis/info.js';
 import { observeRunning, runInAgent } from '../shared/agents.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
+import limitMemoryScript from './limit-memory.sh';
 import type { SurveyedPod } from './ranking.js';
 
 /** The time to read or load a volume depends on the amount of data. */
 export const NO_TIMEOUT = { timeout: Number.POSITIVE_INFINITY };
 
-/**
- * Reads the volume of every server. If there is no master, it also counts the keys of the stopped servers.
- * @param flags the options for the agent's subcommand
- */
-export async function survey({ name, kubectl }: Target, flags: readonly string[]): Promise<SurveyedPod[]> {
+/** Matches the output of a server that has reached its memory limit. */
+const OUT_OF_MEMORY = /out of memory|Can't initialize Background Jobs|cannot allocate/i;
+/** A server cannot even start with less memory than this. */
+const MIN_COUNT_BYTES = 64 * 2 ** 20;
+
+export interface VolumeSurvey {
+  readonly kubectl: Kubectl;
+  readonly pods: readonly SurveyedPod[];
+  /** The options for the agent's subcommand. */
+  readonly flags: readonly string[];
+}
+
+/** Reads the volume of every server. If there is no master, it also counts the keys that no server has loaded. */
+export async function surveyVolumes(
+  { name, kubectl }: Pick<Target, 'name' | 'kubectl'>,
+  flags: readonly string[] = [],
+): Promise<VolumeSurvey> {
   const servers = (await observeRunning(name, kubectl)).filter(({ component }) => component === 'server');
   const pods = await Promise.all(
     servers.map(async ({ name: pod, agent }): Promise<SurveyedPod> => {
@@ -26,22 +39,45 @@ export async function survey({ name, kubectl }: Target, flags: readonly string[]
   const length = Math.max(0, ...pods.map(({ volume }) => volume?.servers ?? 0));
   for (const pod of Array.from({ length }, (_, ordinal) => `${name}-${ordinal}`))
     if (!pods.some((one) => one.name === pod)) pods.push({ name: pod, problem: `${pod}: The pod does not exist.` });
-  if (pods.some(({ volume }) => volume?.server === 'master' || volume?.isWritable === false)) return pods;
-  return Promise.all(pods.map((pod) => withKeys(kubectl, pod, flags)));
+  const survey = { kubectl, pods, flags };
+  if (pods.some(({ volume }) => volume?.server === 'master')) return survey;
+  return { ...survey, pods: await Promise.all(pods.map((pod) => withKeys(survey, pod))) };
 }
 
-async function withKeys(kubectl: Kubectl, pod: SurveyedPod, flags: readonly string[]): Promise<SurveyedPod> {
+async function withKeys(survey: VolumeSurvey, pod: SurveyedPod): Promise<SurveyedPod> {
   const { name, volume } = pod;
-  if (volume?.server !== 'stopped' || !volume.data) return pod;
+  if (!volume?.data || volume.data.keys !== undefined) return pod;
   try {
-    const command = await runInAgent<string[]>(kubectl, name, ['recover', 'prepare-count', ...flags], NO_TIMEOUT);
-    const { stdout, stderr } = await kubectl.attempt(['exec', name, '-c', 'redis', '--', ...command], NO_TIMEOUT);
-    const [, keyspace] = stdout.split(`${KEY_COUNT_PREFIX} # Keyspace`);
-    if (keyspace === undefined) throw new Error(`${name}: ${(stdout || stderr).trim().split('\n').at(-1)}`);
-    return { name, volume: { ...volume, data: { ...volume.data, keys: keysIn(keyspace) } } };
+    const { keys } = await countKeys(survey, name);
+    if (keys === undefined) throw new Error(`${name}: The container has too little free memory.`);
+    return { name, volume: { ...volume, data: { ...volume.data, keys } } };
   } catch (error) {
     return { ...pod, problem: `The keys could not be counted on ${(error as Error).message}` };
+  }
+}
+
+/**
+ * Loads a pod's data files, or its kept copy `copy`, into a second server.
+ * @returns no `keys` if the data does not fit beside that of the running server
+ * @throws Error if the engine rejects the files
+ */
+export async function countKeys({ kubectl, flags }: VolumeSurvey, pod: string, copy?: string) {
+  try {
+    const step = ['recover', 'prepare-count', ...(copy ? [copy] : []), ...flags];
+    const { command, memoryLimit, findings } = await runInAgent<KeyCountPlan>(kubectl, pod, step, NO_TIMEOUT);
+    if (memoryLimit !== undefined && memoryLimit < MIN_COUNT_BYTES) return { findings };
+    const limit = memoryLimit
+      ? ['sh', '-c', limitMemoryScript, 'limit-memory.sh', `${Math.floor(memoryLimit / 1024)}`]
+      : [];
+    const { stdout, stderr } = await kubectl.attempt(
+      ['exec', pod, '-c', 'redis', '--', ...limit, ...command],
+      NO_TIMEOUT,
+    );
+    const [, keyspace] = stdout.split(`${KEY_COUNT_PREFIX} # Keyspace`);
+    if (keyspace !== undefined) return { findings, keys: keysIn(keyspace) };
+    if (memoryLimit && OUT_OF_MEMORY.test(stdout + stderr)) return { findings };
+    throw new Error(`${pod}: ${(stdout || stderr).trim().split('\n').at(-1)}`);
   } finally {
-    await runInAgent(kubectl, name, ['recover', 'end-count']);
+    await runInAgent(kubectl, pod, ['recover', 'end-count']);
   }
 }

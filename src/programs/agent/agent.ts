@@ -8,12 +8,12 @@ import type { AgentContext } from './agent-context.js';
 import { mayAdmitClients } from './clients/decide/client-admission.js';
 import { ReadAdmission } from './clients/read-admission.js';
 import { RelayAccessWriter } from './clients/relay-access.js';
-import { readText } from './common/files.js';
 import { listenHostOf } from './config/agent-settings.js';
 import { SettingsGuard } from './config/settings-guard.js';
 import { ExporterPasswords } from './credentials/exporter-passwords.js';
 import { PasswordRotation, rotatablePasswords } from './credentials/password-rotation.js';
 import { UserPasswordRotation } from './credentials/user-password-rotation.js';
+import { OverrideRequest, overridePath } from './election/override-request.js';
 import { PromotionRequest } from './election/promotion-request.js';
 import { RoleChanger } from './election/role-changer.js';
 import { takeSwitchoverRequest } from './election/switchover-request.js';
@@ -48,11 +48,14 @@ import { watchStaleVotes } from './sentinel/stale-votes.js';
 import { type AgentEvent, event } from './state/events.js';
 import type { Memory } from './state/memory.js';
 import type { AgentReport, ObservedState } from './state/observed-state.js';
+import type { Substitute } from './state/orders.js';
 import { hasDiscardedData } from './state/position.js';
+import { activeOverride } from './state/reports.js';
 import type { SavedMemory } from './state/saved-memory.js';
 import { freshInfo, reportedMaster, runningInfo } from './state/views.js';
 import { DataGuard } from './storage/data-guard.js';
 import { RecordFile } from './storage/record-file.js';
+import { hasStagedFiles, removeStagedFiles, useStagedFiles } from './storage/staged-files.js';
 import { VolumeFacts } from './storage/volume-writes.js';
 import { CertificateRenewal } from './tls/certificate-renewal.js';
 
@@ -101,6 +104,7 @@ export class Agent implements DriverHost {
   decidedAt = -Infinity;
   electedWith?: ElectedData;
   private readonly promotionRequest: PromotionRequest;
+  private readonly overrideRequest: OverrideRequest;
   private readonly driver: Driver<RespQuery>;
   private readonly transport: SocketTransport;
   private readonly lifecycle: Lifecycle;
@@ -168,11 +172,12 @@ export class Agent implements DriverHost {
       context,
       redis,
       sentinel,
-      (substitute) => volume.prepareStart(this.lifecycle.data, substitute, this.lifecycle.hasReplicaCrashed),
+      (substitute) => this.prepareData(substitute),
       (run) => this.lifecycle.started(run),
     );
     this.restartSnapshot = new RestartSnapshot(context, servers, this.lifecycle);
     this.promotionRequest = new PromotionRequest(settings.runDir, log);
+    this.overrideRequest = new OverrideRequest(settings, log, () => this.dropStagedFiles());
     this.receivedRecorder = new ReceivedRecorder(context, servers);
     this.guard = new DataGuard(
       settings.dataDir,
@@ -295,6 +300,25 @@ export class Agent implements DriverHost {
     this.changed();
   }
 
+  /** Puts the data files in place for a start, and returns the directives that the server needs to load them. */
+  private async prepareData(substitute: Substitute | undefined): Promise<string[]> {
+    const { dataDir } = this.context.settings;
+    const { volume, data, hasReplicaCrashed } = this.lifecycle;
+    const { report } = this.memory.member;
+    if (activeOverride(this.observed) && report?.isPreparing && report.choice?.isForced && hasStagedFiles(dataDir)) {
+      const folder = await useStagedFiles(dataDir, data, report.ballot.epoch);
+      if (folder) this.log(event('files-kept', { folder }));
+    }
+    return volume.prepareStart(data, substitute, hasReplicaCrashed);
+  }
+
+  private dropStagedFiles(): void {
+    const { runDir, dataDir } = this.context.settings;
+    this.executor.enqueueWrite('drop-staged-files', async () => {
+      if (!existsSync(overridePath(runDir))) await removeStagedFiles(dataDir);
+    });
+  }
+
   private createPeerNetwork(): PeerNetwork {
     const { settings, plan, passwords, endpointOf, tlsStore } = this.context;
     const lower = plan.hasServer ? plan.servers.slice(0, plan.ordinal) : plan.servers;
@@ -320,6 +344,7 @@ export class Agent implements DriverHost {
     if (port !== undefined) this.gateway = new GatewayMonitor(this.context, { host, port });
     // Otherwise, the next election would open the file while clients are waiting.
     if (this.observed.epochRecord) this.executor.enqueueWrite('open-record', () => this.recordFile.prepare());
+    this.dropStagedFiles();
     this.peerNetwork.start();
     this.watchFiles();
     this.driver.runOnce();
@@ -376,6 +401,7 @@ export class Agent implements DriverHost {
   observe(observed: MutableObservedState, now: number): number {
     if (this.fileCheck.startIfDue(now)) this.pollFiles(observed, now);
     this.promotionRequest.review(observed, this.memory.member.report);
+    observed.override = this.overrideRequest.review(observed, this.memory.member.report);
     let due = this.fileCheck.due;
     for (const task of this.tasks) due = Math.min(due, task.tick(now));
     // The role of a master, or of a replica that the Sentinels may promote, includes the passwords of its replicas.
@@ -408,7 +434,11 @@ export class Agent implements DriverHost {
       }
       const { epoch, master } = record.term;
       if (master === this.context.plan.ordinal && epoch !== this.observed.epochRecord?.term.epoch)
-        this.electedWith = { epoch, keys: runningInfo(this.observed)?.keys };
+        this.electedWith = {
+          epoch,
+          keys: runningInfo(this.observed)?.keys,
+          stream: record.joinedWith?.position.stream,
+        };
       done(true);
     });
   }
@@ -462,8 +492,7 @@ export class Agent implements DriverHost {
     const asked = existsSync(join(runDir, 'hand-over.asked'));
     observed.stopRequestedAt = asked ? (observed.stopRequestedAt ?? now) : undefined;
     observed.switchover = takeSwitchoverRequest(runDir, observed.realNow) ?? observed.switchover;
-    const promotion = readText(join(runDir, 'promote'));
-    observed.promoteOrdered = promotion !== undefined;
-    observed.acceptsEmpty = promotion === '--empty';
+    observed.promoteOrdered = existsSync(join(runDir, 'promote'));
+    this.overrideRequest.poll();
   }
 }

@@ -4,7 +4,6 @@ import { Agent } from './agent.js';
 import { RoleFeed, roleOf } from './clients/role-feed.js';
 import { prepareCliLogin } from './commands/cli-login.js';
 import { collectEvidence } from './commands/diagnose.js';
-import { promote, salvage } from './commands/promote.js';
 import { recover } from './commands/recover.js';
 import { requestSwitchover } from './commands/switchover.js';
 import { Clock } from './common/clock.js';
@@ -30,7 +29,7 @@ import { endpointResolver, internalEndpointOf } from './tls/endpoints.js';
 import { announcedAddresses } from './tls/tls-store.js';
 
 const USAGE =
-  'usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]';
+  'usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]';
 
 /** The running agent. Undefined until the pod's addresses and secrets are known, and in a subcommand. */
 let agent: Agent | undefined;
@@ -46,15 +45,11 @@ async function main(words: readonly string[]): Promise<void> {
   }
   if (words[0] === 'switchover') return printResult(() => requestSwitchover(settings, words.slice(1)));
   if (words[0] === 'recover') return printResult(() => recover(settings, words.slice(1)));
-  if (words[0] === 'salvage') return salvage(settings, words.slice(1), console.log);
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
   if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
   if (words[0] === 'diagnose') return printResult(() => collectEvidence(settings, Number(words[1]) || 0));
-  if (!['promote', 'promote --incomplete', 'promote --empty', 'status'].includes(words.join(' '))) {
-    throw new Error(`${USAGE}, got '${words.join(' ')}'`);
-  }
-  if (words[0] === 'promote') log(await promote(settings, words[1]));
-  else process.stdout.write(await status(settings));
+  if (words.join(' ') !== 'status') throw new Error(`${USAGE}, got '${words.join(' ')}'`);
+  process.stdout.write(await status(settings));
 }
 
 /** Runs a subcommand for the CLI. Prints the result as JSON on standard output, or the error on standard error. */

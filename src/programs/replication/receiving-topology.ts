@@ -317,7 +317,7 @@ function reportDump({ server, file }: KeptDump, report: ReplaceOptions['report']
 }
 
 /** Makes the server write `dump.rdb`, and returns whether it has succeeded. */
-async function saveDump(server: Endpoint): Promise<boolean> {
+export async function saveDump(server: Endpoint): Promise<boolean> {
   const before = await queryInfo(server);
   await retry(() => query(server, 'BGSAVE'), { delayMs: DUMP_POLL_MS, timeoutMs: DUMP_START_TIMEOUT_MS });
   let info = await queryInfo(server);

@@ -47,7 +47,7 @@ beforeAll(async () => {
   );
   await topology.apply();
   // A new topology with `migrateTo` starts read-only.
-  await shell.until('kubectl exec cache-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote', /requested/);
+  await shell.until('cdkrs recover cache --writable --yes', /as announced|is the master/);
   await topology.ready(180);
   await shell.must('cdkrs backup cache');
   await healthy();

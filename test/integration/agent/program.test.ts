@@ -36,11 +36,6 @@ function subCommand(pod: Pod, word: string) {
   });
 }
 
-function promoted(pod: Pod) {
-  const { status, stderr } = subCommand(pod, 'promote');
-  return { status, stderr };
-}
-
 it('does not leak the password in logs, HTTP pages, its state file, command lines or the environment', async () => {
   const pods = await topology();
   const [master] = pods;
@@ -160,33 +155,6 @@ it('moves aside an AOF that the server could not load, and resyncs from the mast
   expect(replica.log()).toMatch(/data-unreadable the data files could not be loaded \(exit status 1/);
 }, 120_000);
 
-it('accepts a manual promotion only if the server can be promoted', async () => {
-  const [master, replica] = await topology();
-  expect(promoted(replica)).toMatchObject({
-    status: 1,
-    stderr: expect.stringContaining(`${master.address} is master, so there is nothing to promote`),
-  });
-  // Without the master's agent and a majority of the Sentinels, no election starts.
-  for (const program of [master.agent, master.sentinel, replica.sentinel]) await program.kill();
-  await master.redis.kill();
-  expect(promoted(replica)).toMatchObject({
-    status: 1,
-    stderr: expect.stringContaining('neither waiting to start nor a candidate'),
-  });
-  await replica.agent.kill();
-  writeFileSync(join(replica.runDir, 'redis.waiting'), 'token\nversion\n');
-  expect(promoted(replica)).toMatchObject({
-    status: 0,
-    stderr: expect.stringContaining('promote pod=cache-1: requested'),
-  });
-  expect(existsSync(join(replica.runDir, 'promote'))).toBe(true);
-  rmSync(join(replica.runDir, 'located'));
-  expect(promoted(replica)).toMatchObject({
-    status: 1,
-    stderr: expect.stringContaining("has not resolved the members' addresses yet"),
-  });
-});
-
 it('exits promptly on SIGTERM and leaves the server running', async () => {
   const [master] = await topology();
   const pid = master.pid('redis');
@@ -198,7 +166,7 @@ it('exits promptly on SIGTERM and leaves the server running', async () => {
 
 it('reports an invalid setting in one log line', () => {
   const [pod] = makePods({ count: 1, env: { QUORUM: 'two' } }) as [Pod];
-  expect(promoted(pod)).toMatchObject({
+  expect(subCommand(pod, 'status')).toMatchObject({
     status: 1,
     stderr: expect.stringMatching(/^\{"time":"\S+Z","program":"agent","event":"error",.*QUORUM must be .*\}\n$/),
   });
@@ -214,7 +182,5 @@ it('the status subcommand prints /status, and fails if the agent is down', async
   process.kill(pod.agent.pid, 'SIGKILL');
   await until(() => subCommand(pod, 'status').status === 1, 'it is noticed that the agent is gone');
   expect(subCommand(pod, 'status').stderr).toMatch(/"event":"error".*ECONNREFUSED/);
-  expect(subCommand(pod, 'stat').stderr).toMatch(
-    /usage: agent\.cjs \[promote \[--incomplete \| --empty\] \| salvage .* \| status \| connect .*\], got 'stat'/,
-  );
+  expect(subCommand(pod, 'stat').stderr).toMatch(/usage: agent\.cjs \[status \| connect .*\], got 'stat'/);
 });

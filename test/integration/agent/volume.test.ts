@@ -22,6 +22,7 @@ import type { AgentEvent } from '../../../src/programs/agent/state/events.js';
 import { readChecksums, recordChecksums } from '../../../src/programs/agent/storage/increments.js';
 import { noteSnapshot } from '../../../src/programs/agent/storage/restart-note.js';
 import { planSalvage } from '../../../src/programs/agent/storage/salvage-plan.js';
+import { stageFiles, useStagedFiles } from '../../../src/programs/agent/storage/staged-files.js';
 import { DataDirectory } from '../../../src/programs/agent/storage/volume.js';
 import { VolumeFacts } from '../../../src/programs/agent/storage/volume-writes.js';
 import { encode } from '../../../src/redis/encode.js';
@@ -426,7 +427,9 @@ describe('salvage', () => {
   async function salvaged({ volume, dir, folder }: Awaited<ReturnType<typeof written>>, stopsAtDamage = false) {
     const { data } = await volume.inspect(VERSION, undefined);
     const plan = await planSalvage({ format: 'append-only', path: folder }, undefined, stopsAtDamage);
-    await volume.stageSalvaged(plan.write);
+    const dataDir = join(folder, '../..');
+    await stageFiles(dataDir, plan.write);
+    await useStagedFiles(dataDir, data, 1);
     await volume.prepareStart(data);
     return { report: plan.report.join('\n'), keys: (await keysIn(dir)) as number };
   }

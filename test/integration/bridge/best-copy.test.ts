@@ -1,7 +1,12 @@
 // @module-tag long
+import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import type { BridgeCommand, BridgeEvent } from '../../../src/contract/site.js';
+import { headOf } from '../../support/feeder-client.js';
+import { commandFor } from '../topology/support/command.js';
 import { addKeys, keysOnServers } from '../topology/support/data.js';
+import { appendOnlyFile } from '../topology/support/volume.js';
 import { type Site, SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
@@ -17,7 +22,22 @@ async function untilStored({ rehearsal }: Site, pods: readonly string[], keys: n
   await sleep(2000);
 }
 
-it('a forced promotion of a restarted standby keeps its newest copy', TIMEOUT, async () => {
+/** Runs `cdkrs promote --force` once the site has a head, and returns its output. */
+async function promoteByForce(site: Site): Promise<string> {
+  const { run, serve } = commandFor(site.rehearsal);
+  await serve<BridgeCommand>('bridge', async (command, reply: (event: BridgeEvent) => void) =>
+    command.command === 'status'
+      ? reply({ event: 'status', status: await site.status(), message: '' })
+      : site.send(command, reply),
+  );
+  await headOf(site.rehearsal);
+  const { status, stdout, stderr } = await run(['promote', 'cache', '--force', '--yes']);
+  expect(status, stdout + stderr + site.rehearsal.tails()).toBe(0);
+  return stdout;
+}
+
+/** Returns a stopped standby whose servers have 2,001, 1,001 and 2,001 keys. The active site is lost. */
+async function standbyWithStaleServer(): Promise<Site> {
   const [east, west] = await startSites();
   const master = await east.rehearsal.healthy();
   await addKeys(east.rehearsal, master, 'early', 1000);
@@ -26,10 +46,29 @@ it('a forced promotion of a restarted standby keeps its newest copy', TIMEOUT, a
   await addKeys(east.rehearsal, master, 'late', 1000);
   await untilStored(west, ['cache-2'], 2001);
   await Promise.all([east.crash(), west.crash()]);
+  return west;
+}
+
+it('a forced promotion salvages a damaged copy that loses less than the intact one', TIMEOUT, async () => {
+  const west = await standbyWithStaleServer();
+  for (const pod of ['cache-0', 'cache-2']) {
+    const file = appendOnlyFile(west.rehearsal, pod, 'incr');
+    writeFileSync(file, readFileSync(file).fill(0, 40_960, 45_056));
+  }
+  west.start();
+  await expect.poll(async () => (await west.status()).site, SOON).toMatchObject({ keys: 1001, isSettled: true });
+  const keys = Number(/elected with (\d+) keys, as announced/.exec(await promoteByForce(west))?.[1]);
+  expect(keys).toBeGreaterThanOrEqual(1968);
+  await west.rehearsal.healthy();
+  expect(await keysOnServers(west.rehearsal)).toEqual([keys, keys, keys]);
+});
+
+it('a forced promotion of a restarted standby keeps its newest copy', TIMEOUT, async () => {
+  const west = await standbyWithStaleServer();
   west.rehearsal.loseVolume('cache-0');
   west.start();
   await expect.poll(async () => (await west.status()).site, SOON).toMatchObject({ keys: 2001, isSettled: true });
-  await west.send({ command: 'force-promote' });
+  expect(await promoteByForce(west)).toContain('cache-2 was elected with 2001 keys, as announced');
   await west.rehearsal.healthy();
   expect(await keysOnServers(west.rehearsal)).toEqual([2001, 2001, 2001]);
 });
@@ -39,7 +78,7 @@ it('data that was discarded does not win on a server that missed its replacement
   for (const { link } of [east, west]) link.cut();
   await west.until('disconnected');
   await addKeys(east.rehearsal, await east.rehearsal.healthy(), 'discarded', 150, east.rehearsal.servers);
-  await west.send({ command: 'force-promote' });
+  expect(await promoteByForce(west)).toContain('as announced');
   await addKeys(west.rehearsal, await west.rehearsal.healthy(), 'kept', 2100);
   for (const { link } of [east, west]) link.heal();
   await east.until('blocked', 'was fenced');
@@ -51,8 +90,7 @@ it('data that was discarded does not win on a server that missed its replacement
   east.rehearsal.start(['cache-1', 'cache-2']);
   east.startBridge();
   await expect.poll(async () => (await east.status()).site, SOON).toMatchObject({ keys: 2101, servers: 2 });
-  // The command times out if the servers are still waiting for their last head.
-  await expect.poll(() => east.send({ command: 'force-promote' }), SOON).toBeUndefined();
+  expect(await promoteByForce(east)).toMatch(/cache-0 may have newer data.*with 2101 keys, as announced/s);
   east.rehearsal.start(['cache-0']);
   await east.rehearsal.healthy();
   expect(await keysOnServers(east.rehearsal)).toEqual([2101, 2101, 2101]);

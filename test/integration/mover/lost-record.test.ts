@@ -4,7 +4,7 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { ExternalRedis } from '../../../src/constructs/mover/external-redis.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { headOf, untilPhase } from '../../support/feeder-client.js';
-import { promote } from '../topology/support/agent.js';
+import { endImport } from '../topology/support/agent.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 import { acceptsWrites, podOf, RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 
@@ -46,7 +46,7 @@ test(
     expect(await writableServers(rehearsal)).toEqual([false, false, false]);
 
     const head = await headOf(rehearsal);
-    await expect.poll(() => promote(rehearsal, head), SOON).toMatchObject({ code: 0 });
+    await expect.poll(() => endImport(rehearsal, head), SOON).toMatchObject({ code: 0 });
     expect(await podOf(rehearsal, await rehearsal.healthy()).ask('APPEND', 'before', '1')).toBe(2);
   },
   TIMEOUT_MS,

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
-import { promote, runSubcommand, timesLogged, untilLogged } from './support/agent.js';
+import { promote, timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
@@ -24,17 +24,16 @@ it('repairs zeros at the end of every append-only file after a full outage, and 
   }
 }, 120_000);
 
-it('waits for salvage if no server can load its files, and refuses to start empty', async () => {
+it('waits for salvage if no server can load its files', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
-  expect(await runSubcommand(rehearsal, master, 'salvage', '--apply')).toMatchObject({ code: 1 });
+  expect(await promote(rehearsal, master)).toMatchObject({ code: 1 });
   await crashAll(rehearsal);
   for (const pod of rehearsal.servers)
     cut(onVolume(rehearsal, pod, 'redis/appendonlydir/appendonly.aof.manifest'), () => 10);
   rehearsal.start();
   await untilLogged(rehearsal, 'the data files of servers 0, 1 and 2 cannot be read', [master]);
-  expect(await promote(rehearsal, master, '--empty')).toMatchObject({ code: 1 });
-  expect(await runSubcommand(rehearsal, master, 'salvage', '--apply')).toMatchObject({ code: 0 });
+  expect(await promote(rehearsal, master)).toMatchObject({ code: 0 });
   expect(await rehearsal.healthy()).toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 }, 120_000);

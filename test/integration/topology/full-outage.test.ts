@@ -45,13 +45,13 @@ it('promotes an empty server only if no reachable server has data, and keeps the
   for (const pod of ['cache-0', 'cache-1']) rehearsal.loseVolume(pod);
   rehearsal.start();
   await untilLogged(rehearsal, 'Data has been lost', ['cache-0']);
-  expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 1 });
-  await untilLogged(rehearsal, 'The data of server 2 cannot be replaced, because server 0 is empty', ['cache-0'], 5000);
+  expect(await promote(rehearsal, 'cache-0')).toMatchObject({ code: 1 });
+  expect(rehearsal.log('cache-0', 'agent')).toContain(
+    'The data of server 2 cannot be replaced, because server 0 is empty',
+  );
 
   await rehearsal.crashPod('cache-2');
-  expect(await promote(rehearsal, 'cache-0')).toMatchObject({ code: 1 });
-  await untilLogged(rehearsal, 'this server has no usable data', ['cache-0'], 5000);
-  expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 0 });
+  expect(await promote(rehearsal, 'cache-0')).toMatchObject({ code: 0 });
   await untilLogged(rehearsal, 'elected', ['cache-0']);
   rehearsal.start(['cache-2']);
   expect(await rehearsal.healthy()).toBe('cache-0');

@@ -1,11 +1,17 @@
 // @module-tag long
+
+import { copyFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { promote, untilLogged } from './support/agent.js';
+import { crashAll } from './support/all-stopped.js';
 import { commandFor } from './support/command.js';
-import { keysOnServers } from './support/data.js';
-import { keptFolders } from './support/volume.js';
-import { KEYS_IN, type VolumeState, VolumeStates } from './support/volume-states.js';
+import { addKeys, keysOnServers } from './support/data.js';
+import { inAgent } from './support/in-agent.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { keptFolders, onVolume } from './support/volume.js';
+import { type VolumeState, VolumeStates } from './support/volume-states.js';
 
 const TIMEOUT = { timeout: 240_000 };
 
@@ -24,7 +30,7 @@ it('prefers a damaged copy to an intact one that lacks more, and deletes a kept 
   const { stdout, stderr } = await recover('--yes');
   expect(stdout, stderr).toMatch(/^cache-2 +stopped +1000 .* later writes of cache-[01]$/m);
   const keys = Number(/elected with (\d+) keys, as announced/.exec(stdout)?.[1]);
-  expect(keys, stdout + stderr).toBeGreaterThanOrEqual(KEYS_IN.damaged);
+  expect(keys, stdout + stderr).toBeGreaterThanOrEqual(1968);
   await rehearsal.healthy();
   expect(await keysOnServers(rehearsal)).toEqual([keys, keys, keys]);
 
@@ -40,7 +46,7 @@ it('refuses a lone stale pod, advises waiting, and ranks a torn file above a sta
   rehearsal.start(['cache-1']);
   await untilLogged(rehearsal, '1 of 3 Sentinels reply', ['cache-1']);
   expect(await promote(rehearsal, 'cache-1')).toMatchObject({ code: 1 });
-  await untilLogged(rehearsal, 'a promotion needs a majority', ['cache-1']);
+  expect(rehearsal.log('cache-1', 'agent')).toContain('a promotion needs a majority');
   const overrideIn = (text: string) => /--use \S+ --state \w+/.exec(text)?.[0].split(' ') ?? [];
   const early = overrideIn((await recover('--check')).stdout);
 
@@ -51,4 +57,55 @@ it('refuses a lone stale pod, advises waiting, and ranks a torn file above a sta
   expect(await recover(...overrideIn(stderr), '--yes')).toMatchObject({
     stdout: expect.stringContaining('cache-2 was elected with 2000 keys, as announced'),
   });
+});
+
+it.each([
+  ['default', {}, 'cache-0'],
+  ['durable', { profile: Profile.DURABLE }, 'cache-2'],
+  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) }, 'cache-1'],
+])(
+  'restores a kept copy under a running master, and then the data that it replaced: %s',
+  TIMEOUT,
+  async (_, props, pod) => {
+    const { rehearsal, master } = await healthyRehearsal(props);
+    const recover = (...options: string[]) => commandFor(rehearsal).run(['recover', 'cache', ...options]);
+    const keepDump = async (name: string) => {
+      await rehearsal.view.redis(pod, 'SAVE');
+      copyFileSync(onVolume(rehearsal, pod, 'redis/dump.rdb'), onVolume(rehearsal, pod, 'redis', name));
+      return `${pod}/${name}`;
+    };
+    const restore = async (copy: string, keys: number) => {
+      const { stdout, stderr } = await recover('--restore', copy, '--yes');
+      expect(stdout, stderr + rehearsal.tails()).toContain(`${pod} was elected with ${keys} keys, as announced`);
+      await rehearsal.healthy();
+      expect(await keysOnServers(rehearsal)).toEqual([keys, keys, keys]);
+    };
+    const empty = await keepDump('replaced-empty.rdb');
+    await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
+    const old = await keepDump('replaced-old.rdb');
+    await addKeys(rehearsal, master, 'new', 50, rehearsal.servers);
+    expect(await recover('--restore', empty, '--yes')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('is empty'),
+    });
+    await restore(old, 100);
+    await restore(new RegExp(`${pod}/replaced-in-epoch-\\d+`).exec((await recover('--check')).stdout)?.[0] ?? '', 150);
+    await crashAll(rehearsal);
+    rehearsal.start();
+    await rehearsal.healthy();
+    expect(await keysOnServers(rehearsal)).toEqual([150, 150, 150]);
+  },
+);
+
+it('admits a new volume while another pod is missing', TIMEOUT, async () => {
+  const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { run } = commandFor(rehearsal);
+  for (const pod of ['cache-1', 'cache-2']) await rehearsal.crashPod(pod);
+  rehearsal.loseVolume('cache-1');
+  rehearsal.start(['cache-1']);
+  const isWaiting = async () =>
+    JSON.stringify(await inAgent(rehearsal, 'cache-1', 'status')).includes('It is waiting for server 2');
+  await rehearsal.until(isWaiting, 'cache-1 does not wait');
+  expect(await run(['recover', 'cache', '--admit', 'cache-1', '--yes'])).toMatchObject({ status: 0 });
+  await rehearsal.until(() => rehearsal.ready('cache-1'), 'cache-1 does not sync');
 });

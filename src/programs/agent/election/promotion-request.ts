@@ -3,13 +3,12 @@ import { remove } from '../common/files.js';
 import type { MutableObservedState } from '../loop/drive/driver.js';
 import { type AgentEvent, event } from '../state/events.js';
 import type { AgentReport } from '../state/observed-state.js';
-import { isWritable } from '../state/reports.js';
 
 /** How long an election may take to choose the requested server. Loading the data does not count. */
 const REQUEST_TIMEOUT_MS = 30_000;
 
 /**
- * Withdraws an operator's request to promote this server once the situation has changed.
+ * Withdraws an operator's request to end this server's wait (`promoteOrdered`) once the situation has changed.
  *
  * **Invariant: a request never overrules a pod that the operator could not see.** Such a pod may have newer data.
  */
@@ -23,7 +22,7 @@ export class PromotionRequest {
 
   /** Must run before each pass of the decisions. */
   review(observed: MutableObservedState, own: AgentReport | undefined): void {
-    if (!observed.promoteOrdered || !isWritable(observed)) {
+    if (!observed.promoteOrdered) {
       this.seen = undefined;
       return;
     }

@@ -4,6 +4,7 @@ import { retry } from '../../runtime/retry.js';
 import type { AgentContext } from '../agent-context.js';
 import { remove } from '../common/files.js';
 import { pidFilePath } from '../config/paths.js';
+import { overridePath } from '../election/override-request.js';
 import { readIncarnation } from '../receiving/incarnation.js';
 import type { WaitTracker } from '../report/log.js';
 import { event } from '../state/events.js';
@@ -158,6 +159,7 @@ export class Lifecycle {
     if (status !== undefined) {
       // The operator wanted to promote the data that has failed to load, and not the empty server that would start next.
       remove(join(settings.runDir, 'promote'));
+      remove(overridePath(settings.runDir));
       const why = `the server exited with status ${status} before it was ready. See the log of the redis container`;
       this.waiting.set(START_WAIT_KEY, why, 'error');
     }

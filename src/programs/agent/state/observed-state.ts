@@ -84,6 +84,8 @@ export interface AgentReport extends Report {
   readonly suspectedEpoch?: number;
   /** Whether the agent has recently asked for a switchover because of its slow disk. */
   readonly hasLeftSlowDisk?: true;
+  /** Whether an operator has chosen this server as the next master. */
+  readonly hasOverride?: true;
 }
 
 /** The state of the replicas, as the master of `epoch` has last reported it. Servers are given by ordinal. */
@@ -317,12 +319,20 @@ export interface ObservedState {
   readonly isGatewayDown?: boolean;
   /** The server process that a client has made a writable replica. Its offset does not reflect that client's writes. */
   readonly divergedRun?: string;
-  /** Whether an operator has run `promote` for this server, and so accepts a possible loss of data. */
+  /** Whether an operator has ended this server's wait for an import or for other agents, and so accepts a loss of data. */
   readonly promoteOrdered: boolean;
-  /** Whether that operator has added `--empty`, and so accepts a master without data. */
-  readonly acceptsEmpty?: boolean;
+  readonly override?: Override;
   /** The local Sentinel's CPU usage since the previous sample, in percent of one core, and when it was measured. */
   readonly sentinelCpu?: { readonly at: number; readonly percent: number };
   /** The results of recently finished orders, by order number. */
   readonly results: ReadonlyMap<number, OrderResult>;
+}
+
+/** An operator's choice of the local server as the next master. It applies once the topology is writable. */
+export interface Override {
+  readonly acceptsEmpty: boolean;
+  /** Whether the server must load salvaged files or a kept copy instead of its data. */
+  readonly loadsCopy: boolean;
+  /** Whether those files are still waiting for the server's next start. */
+  readonly isStaged: boolean;
 }

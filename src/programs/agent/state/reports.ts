@@ -1,5 +1,5 @@
 import { isRelated } from '../protocol/rules.js';
-import type { AgentReport, MemberAddress, ObservedState } from './observed-state.js';
+import type { AgentReport, MemberAddress, ObservedState, Override } from './observed-state.js';
 
 /** The interval at which an agent shows its peers that it is alive. */
 export const HEARTBEAT_MS = 1000;
@@ -55,4 +55,9 @@ export function nameServers(ordinals: readonly number[]): string {
 export function isWritable({ incarnation }: ObservedState): boolean {
   const phase = incarnation?.record?.phase;
   return phase !== 'receiving' && phase !== 'promoting';
+}
+
+/** Returns the operator's choice of the local server, unless the topology is still read-only. */
+export function activeOverride(observed: ObservedState): Override | undefined {
+  return observed.override && isWritable(observed) ? observed.override : undefined;
 }

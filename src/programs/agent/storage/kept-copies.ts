@@ -3,7 +3,7 @@
 
 import { basename, join } from 'node:path';
 import { MANIFEST } from './append-only.js';
-import { newestSource, SNAPSHOT } from './data-files.js';
+import { type DataSource, newestSource, SNAPSHOT } from './data-files.js';
 import { createFolder, syncDirectory, syncFile } from './durable-files.js';
 import { disk, readIfExists } from './file-system.js';
 
@@ -43,6 +43,17 @@ export async function keepFiles(dataDir: string, name: string): Promise<string |
     if (readIfExists(join(source.path, MANIFEST)) !== manifest) throw new Error('the server is rewriting its files');
   });
   return folder;
+}
+
+/** Returns the data files of a kept copy. Throws if there is no such copy, or if it is not a whole data set. */
+export async function keptSource(dataDir: string, name: string): Promise<DataSource> {
+  const path = join(dataDir, 'redis', name);
+  if (basename(name) !== name || !KEPT_COPY.test(name) || !disk.existsSync(path))
+    throw new Error(`There is no kept copy named '${name}'.`);
+  if (name.endsWith('.torn')) throw new Error(`${name} is only the torn end of a file, so it cannot be restored.`);
+  if (!(await disk.stat(path)).isDirectory()) return { format: 'snapshot', path };
+  const dump = join(path, SNAPSHOT);
+  return disk.existsSync(dump) ? { format: 'snapshot', path: dump } : { format: 'append-only', path };
 }
 
 /** Deletes a kept copy. An interruption leaves a temporary file, and never a part of the copy under its name. */

@@ -46,8 +46,8 @@ const LEFTOVER = /^temp-.*\.(rdb|aof|manifest)$/;
  * and lets the server win an election without another restart.
  */
 const LARGE_AOF_BYTES = 8 * 2 ** 20;
-/** The AOF that `salvage` has built from damaged files. */
-const SALVAGED_DIR = `${AOF_DIR}.salvaged`;
+/** The AOF that replaces the server's files at its next start. */
+export const SALVAGED_DIR = `${AOF_DIR}.salvaged`;
 /** The name of an old snapshot while the server converts a newer AOF to a snapshot. */
 const SUPERSEDED_SNAPSHOT = `${SNAPSHOT}.superseded`;
 export const FIRST_BASE = 'appendonly.aof.1.base.rdb';
@@ -198,11 +198,6 @@ export class DataDirectory {
     await disk.rename(damaged.path, path);
     await syncDirectory(this.dir);
     return path;
-  }
-
-  /** Builds an AOF that replaces the damaged files at the next start of the server. */
-  stageSalvaged(build: (folder: string) => Promise<void>): Promise<void> {
-    return createFolder(join(this.dir, SALVAGED_DIR), build);
   }
 
   private async check(

@@ -67,7 +67,10 @@ it('the drill ends with the roles that it started with', async () => {
 
 it('a standby without a bridge is promoted by hand, and the old site rejoins after its dump is saved', async () => {
   await scaleBridge('west', 0);
-  await shell.until(example('docs/disaster-recovery.md', 'agent.cjs promote'), /requested/);
+  await shell.until(
+    example('docs/disaster-recovery.md', '--writable', { '--writable': '--writable --yes' }),
+    /was elected with/,
+  );
   await shell.until('cdkrs cli cache --context west -- SET promoted yes', /^OK/);
   await scaleBridge('west', 1);
   await fenced('east');

@@ -165,6 +165,9 @@ it('a topology without its mover is promoted by hand', async () => {
   await shell.must(APPLY);
   await shell.until(CHECK, PASSED);
   await shell.must(example('docs/migration.md', 'delete deployment cache-mover'));
-  await shell.until(example('docs/migration.md', 'agent.cjs promote'), /requested/);
+  await shell.until(
+    example('docs/migration.md', '--writable', { '--writable': '--writable --yes' }),
+    /was elected with/,
+  );
   await expectMoved(shell);
 });

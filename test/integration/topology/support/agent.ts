@@ -1,6 +1,8 @@
 import type { ExecResult } from '../../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { parseLog } from '../../../../src/contract/log.js';
+import type { VolumeSummary } from '../../../../src/contract/recovery.js';
+import { inAgent } from './in-agent.js';
 
 /** Returns the HTTP status of an agent's endpoint, or 0 if there is no response. */
 export async function httpGet(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {
@@ -30,13 +32,19 @@ export async function untilLogged(
   }
 }
 
-/** Runs the manual promotion command in a pod's agent container. */
-export function promote(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<ExecResult> {
-  return runSubcommand(rehearsal, pod, 'promote', ...options);
+/** Chooses a pod's server as the master, as `cdkrs recover --use` does. */
+export async function promote(rehearsal: Rehearsal, pod: string): Promise<ExecResult> {
+  const { state } = await inAgent<VolumeSummary>(rehearsal, pod, 'recover', 'describe');
+  return runSubcommand(rehearsal, pod, 'recover', 'choose', state);
+}
+
+/** Makes a read-only topology writable through the agent of its head, as `cdkrs recover --writable` does. */
+export function endImport(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<ExecResult> {
+  return runSubcommand(rehearsal, pod, 'recover', 'end-import', ...options);
 }
 
 /** Runs a subcommand of `agent.cjs` in a pod's agent container. Its output is appended to the container's log. */
-export function runSubcommand(rehearsal: Rehearsal, pod: string, ...words: string[]): Promise<ExecResult> {
+function runSubcommand(rehearsal: Rehearsal, pod: string, ...words: string[]): Promise<ExecResult> {
   const agent = rehearsal.container(pod, 'agent');
   return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, ...words], 10_000);
 }

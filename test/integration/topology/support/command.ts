@@ -1,9 +1,11 @@
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { Workload } from '../../../../src/cli/shared/kubernetes.js';
 import { CONFIG_DIR } from '../../../../src/contract/paths.js';
+import { type CommandHandler, serveCommands } from '../../../../src/programs/runtime/command-socket.js';
 import { own } from '../../../support/own-processes.js';
 import { MAIN, type Run } from '../../../unit/cli/command.js';
 import { objectsOf } from './rehearsed.js';
@@ -21,7 +23,8 @@ export function commandFor(rehearsal: Rehearsal) {
     Object.fromEntries(['agent', 'redis', 'sentinel'].map((name) => [name, rehearsal.container(pod, name).plan.env]));
   const environments = Object.fromEntries(rehearsal.servers.map((pod) => [pod, environmentsOf(pod)]));
   const cwd = rehearsal.folder;
-  writeFileSync(join(cwd, 'rehearsal.json'), JSON.stringify({ items, environments, configDir: CONFIG_DIR }));
+  const feeder = join(cwd, 'feeder.sock');
+  writeFileSync(join(cwd, 'rehearsal.json'), JSON.stringify({ items, environments, configDir: CONFIG_DIR, feeder }));
   const env = {
     ...process.env,
     KUBECTL: join(import.meta.dirname, 'local-kubectl.cjs'),
@@ -31,6 +34,11 @@ export function commandFor(rehearsal: Rehearsal) {
   return {
     /** All command lines that kubectl was called with. */
     calls: () => readFileSync(env.CALLS, 'utf8'),
+    /** Passes the commands for the pod of a bridge or a mover to `handler`. */
+    async serve<Command>(program: 'bridge' | 'mover', handler: CommandHandler<Command>) {
+      const server = await serveCommands(feeder, program, handler);
+      onTestFinished(() => void server.close());
+    },
     run: (args: readonly string[], input = '') =>
       new Promise<Run>((resolve) => {
         const child = execFile(process.execPath, [MAIN, ...args], { cwd, env }, (_, stdout, stderr) =>

@@ -1,34 +1,26 @@
-import { execFile, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import type { Reply } from '../../../../src/redis/outcome.js';
 import { startServer, temporary } from '../../../support/agent/engine.js';
 import { crashAll } from './all-stopped.js';
+import { commandFor } from './command.js';
 import { rewrite } from './data.js';
 import { healthyRehearsal } from './rehearsed.js';
 import { onVolume } from './volume.js';
 
 const DAMAGES = {
-  truncated: (bytes: Buffer) => bytes.subarray(0, startOfTail(bytes.length)),
-  'zero-filled at its end': (bytes: Buffer) => bytes.fill(0, startOfTail(contentLength(bytes))),
+  truncated: (bytes: Buffer) => bytes.subarray(0, Math.floor(0.8 * bytes.length)),
+  'zero-filled at its end': (bytes: Buffer) => bytes.fill(0, Math.floor(0.8 * contentLength(bytes))),
   'corrupted in the middle': (bytes: Buffer) => {
     const middle = Math.floor(contentLength(bytes) / 2);
     return bytes.fill(0xee, middle, Math.min(middle + 32, bytes.length));
   },
 };
-
-/**
- * Returns the start of the last fifth of a file, or of its last 1,500 bytes if that is less. Each server has rewritten its
- * AOF at another time, so only a fixed number of bytes removes the same writes from each incremental file.
- */
-function startOfTail(length: number): number {
-  return Math.max(Math.floor(0.8 * length), length - 1500);
-}
 
 function contentLength(bytes: Buffer): number {
   return bytes.findLastIndex((byte) => byte !== 0) + 1;
@@ -51,7 +43,7 @@ interface Recovery {
   readonly keys: number;
   /** The highest number of correct keys that the engine and `redis-check-aof --fix` recover from one volume. */
   readonly keysByEngine: number;
-  /** The output of `salvage` on the promoted server. Undefined if the topology recovered without an operator. */
+  /** The output of `recover`. Undefined if the topology recovered without an operator. */
   readonly report?: string;
 }
 
@@ -124,18 +116,10 @@ class DamagedTopology {
     }
   }
 
-  /** Promotes the most up-to-date server among those with the fewest findings, and returns its report. */
   private async followRunbook(): Promise<string> {
-    const reports = await Promise.all(this.servers.map(async (pod) => ({ pod, text: await this.salvage(pod) })));
-    const { pod, text } = reports.find((report) => !/MISSING|ALTERED/.test(report.text)) ?? reports[0] ?? expect.fail();
-    await this.salvage(pod, '--apply');
-    return text;
-  }
-
-  private async salvage(pod: string, ...options: string[]): Promise<string> {
-    const { env } = this.rehearsal.container(pod, 'agent').plan;
-    const words = [`${env.CONFIG_DIR}/agent.cjs`, 'salvage', ...options];
-    return (await promisify(execFile)(process.execPath, words, { env })).stdout;
+    const { stdout, stderr } = await commandFor(this.rehearsal).run(['recover', 'cache', '--yes']);
+    expect(stdout, stderr).toContain('as announced');
+    return stdout;
   }
 
   private async keysByEngine(pod: string): Promise<number> {

@@ -12,6 +12,7 @@ import { addressOf, isWritable, nameServers, peerReports, recentReport, recentRe
 import type { Round } from '../../state/round.js';
 import { freshInfo, isSilent, reportedMaster } from '../../state/views.js';
 import { detectFailure, isConsideredUp, type Trigger } from './detection.js';
+import { isPromotionRequested } from './forced-promotion.js';
 import { type Promised, type Selection, selectMaster } from './selection.js';
 
 /** Each agent waits this much longer than the one before it, so that usually only one starts an election. */
@@ -96,7 +97,8 @@ function withPromptServers(
 function manualTrigger(observed: ObservedState, term: Term, own: AgentReport): Trigger | undefined {
   const master = term.master === own.ordinal ? own : recentReport(observed, term.master);
   const hasMaster = master?.isLeading || master?.isPreparing || own.hasCaughtUp;
-  return observed.promoteOrdered && !hasMaster ? { reason: 'manual-promotion', isOwn: true } : undefined;
+  const mayReplace = !hasMaster || (isWritable(observed) && observed.override?.loadsCopy);
+  return isPromotionRequested(observed) && mayReplace ? { reason: 'manual-promotion', isOwn: true } : undefined;
 }
 
 function conclude(
@@ -163,7 +165,7 @@ function withoutMaster(
   // A new ballot is useful only if its coordinator could choose. Until then, this ballot collects the late promises.
   const outlook = selectMaster(observed, { ...criteria, promises: expectedPromises(observed, input) });
   if ('waitsFor' in outlook && !choice && !isIgnored(member)) return wait(outlook.waitsFor);
-  const isOwn = (election !== undefined && !hasValidVotes) || (observed.promoteOrdered && !choice && !election);
+  const isOwn = (election !== undefined && !hasValidVotes) || (isPromotionRequested(observed) && !choice && !election);
   return start({
     reason: election?.reason ?? 'election-stalled',
     suspects,
@@ -208,10 +210,10 @@ function slowWinnerTrigger(
 }
 
 function firstStartTrigger(observed: ObservedState, sealedSince: number): Trigger | undefined {
-  const { plan, now, promoteOrdered } = observed;
+  const { plan, now } = observed;
   // An agent that writes its first record after the ballot has opened cannot promise, which would stall the election.
   const afterMs = recentReports(observed).some(({ server }) => server === 'recovering') ? STALLED_ELECTION_MS : 0;
-  if (plan.ordinal === 0 || promoteOrdered) return { reason: 'first-start', isOwn: true, afterMs };
+  if (plan.ordinal === 0 || isPromotionRequested(observed)) return { reason: 'first-start', isOwn: true, afterMs };
   // A topology without volumes looks new after every full outage, and server 0 may not come back from that outage.
   return plan.whenEmpty === 'start' && now - sealedSince >= plan.whenEmptyAfter ? { reason: 'first-start' } : undefined;
 }
@@ -338,7 +340,7 @@ function whyNotYet(
   const { reason, afterMs = 0 } = trigger;
   const peers = recentReports(observed).filter(({ server }) => server !== 'recovering');
   if (now - since < afterMs + turnOf(own, peers, trigger)) return 'an election is about to start';
-  if (observed.promoteOrdered) return undefined;
+  if (isPromotionRequested(observed)) return undefined;
   const reachable = [own, ...peers].map(({ ordinal }) => ordinal);
   const missing = [...plan.servers.keys()].filter((ordinal) => !reachable.includes(ordinal));
   const needsMajority = plan.strict || !isWritable(observed) || reason === 'sentinels-report-wrong-master';

@@ -1,14 +1,14 @@
-// The limits of an operator's `promote`, which makes one server the master and so replaces the data of all others.
+// The limits of a manual promotion, which makes one server the master and so replaces the data of all others.
 
 import { whyNotReplace } from '../../../../contract/replacement.js';
 import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { idle, type Step } from '../../state/orders.js';
-import { isWritable, recentReports } from '../../state/reports.js';
+import { activeOverride, isWritable, recentReports } from '../../state/reports.js';
 
 /**
  * Returns why the server of `own` must not be promoted by force, or undefined if it may. An empty server never replaces
- * the data of a reachable one, even with `--empty`.
+ * the data of a reachable one, even if the operator accepts an empty master.
  * @param peers the reports of the other reachable agents
  */
 export function whyNotForce(
@@ -25,9 +25,25 @@ export function whyNotForce(
   return acceptsEmpty ? undefined : 'This server has no usable data. Promote a server that has data.';
 }
 
+/** Whether an operator has asked for the election of the local server. Staged files need a stopped server. */
+export function isPromotionRequested(observed: ObservedState): boolean {
+  const override = activeOverride(observed);
+  return override ? !override.isStaged || observed.server.state === 'waiting' : observed.promoteOrdered;
+}
+
+/** Returns the server that an operator has chosen. Only its own agent elects it, so every other coordinator waits. */
+export function chosenByOperator(observed: ObservedState): number | undefined {
+  if (!isWritable(observed)) return undefined;
+  return observed.override
+    ? observed.plan.ordinal
+    : recentReports(observed).find(({ hasOverride }) => hasOverride)?.ordinal;
+}
+
 /** Whether an operator's request lets the election choose the local server now. */
 export function mayForce(observed: ObservedState, own: AgentReport): boolean {
-  if (!observed.promoteOrdered || refusalOf(observed, own) !== undefined) return false;
+  if (!isPromotionRequested(observed)) return false;
+  if (activeOverride(observed)?.loadsCopy) return !own.position?.stream;
+  if (refusalOf(observed, own) !== undefined) return false;
   // An empty server waits for the positions of the reachable servers, because one of them may have data.
   const isUnknown = ({ position, server }: AgentReport) => !position && server !== 'recovering' && server !== 'down';
   return own.position?.epoch !== 0 || !recentReports(observed).some(isUnknown);
@@ -42,7 +58,5 @@ export function decideForcedPromotion(observed: ObservedState, own: AgentReport)
 }
 
 function refusalOf(observed: ObservedState, own: AgentReport): string | undefined {
-  // Only `salvage` gives this consent for unreadable files, and the server then starts with their readable parts.
-  if (own.position?.isUnreadable && observed.acceptsEmpty) return undefined;
-  return whyNotForce(own, recentReports(observed), observed.acceptsEmpty === true || !isWritable(observed));
+  return whyNotForce(own, recentReports(observed), observed.override?.acceptsEmpty || !isWritable(observed));
 }

@@ -127,6 +127,7 @@ export function decideMember(
     server,
     canServe: canServe(observed, input),
     ...input.health,
+    hasOverride: observed.override && true,
     ballot,
     position: hasPromised(member) && isInPhase(observed, ballot) ? position : undefined,
     choice,

@@ -36,7 +36,7 @@ export function epochOnVolume({ data, server }: ObservedState): number {
  * |---|---|
  * | The server is running | Wait until it has been restarted |
  * | The volume has the data of another topology | Record that it has no usable data |
- * | An operator ran `promote` | Write a record from the reports that have arrived |
+ * | An operator ran `recover --admit` | Write a record from the reports that have arrived |
  * | `strict` and `durable`: another agent has not reported | Wait |
  * | Other profiles: no majority of the Sentinels replies | Wait |
  * | `default`: another agent has not reported, and all reporting volumes are empty | Wait |

@@ -10,7 +10,7 @@ import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from '../../state/reports.js';
 import { freshInfo, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
-import { mayForce } from './forced-promotion.js';
+import { chosenByOperator, mayForce } from './forced-promotion.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
@@ -43,7 +43,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  *
  * | Condition | Action |
  * |---|---|
- * | An operator ran `promote` | Choose that server |
+ * | An operator has chosen a server with `recover` | Choose that server, or wait for its agent to do so |
  * | Not `durable`: the master has stopped after a failed switchover, and no other server has its last writes | Wait up to 2 min for that master |
  * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
  * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to 2 min, because only that server has the unconfirmed writes |
@@ -52,6 +52,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
+ * | The best files have lost their ends, and one has no mark left | Wait, because only `recover` can count their keys |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
  * | `cache`: no server has data | Choose an empty server after 30 s |
  */
@@ -59,8 +60,8 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const { plan, now } = observed;
   const { promises, own, since } = input;
   const usable = rank(input);
-  const forced = mayForce(observed, own) && usable.find(({ ordinal }) => ordinal === plan.ordinal);
-  if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
+  const requested = selectRequested(observed, own, usable);
+  if (requested) return requested;
   const ranked = now - since < plan.whenAbandonedAfter ? withLastWrites(usable, [own, ...promises]) : usable;
 
   const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
@@ -100,6 +101,17 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const rivals = expected.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
   if (rivals.length > 0) return waitFor(rivals);
   return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+}
+
+function selectRequested(
+  observed: ObservedState,
+  own: AgentReport,
+  usable: readonly Promised[],
+): Selection | undefined {
+  const forced = mayForce(observed, own) && usable.find(({ ordinal }) => ordinal === observed.plan.ordinal);
+  if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
+  const chosen = chosenByOperator(observed);
+  return chosen === undefined ? undefined : { waitsFor: `an operator has chosen server ${chosen}` };
 }
 
 /** Returns the candidates, best first. A suspect keeps its rank unless a server with current data can replace it. */
@@ -191,6 +203,7 @@ function whyNotBest(
   if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
   const unreadable = waitForSalvage(promises, best, missing);
   if (unreadable) return unreadable;
+  if (hasUnrankedRival(promises, best)) return { waitsFor: UNRANKED };
   if (best.position.epoch > 0) {
     // The election of the head has already waited for the missing servers.
     if (hasMajority && !best.term.isWritable) return undefined;
@@ -203,11 +216,22 @@ function whyNotBest(
     const remedy =
       missing.length > 0
         ? `Waiting for ${nameServers(missing)}`
-        : 'All servers are empty. Restore a backup, or run promote --empty to start without data';
+        : 'All servers are empty. Restore a backup, or run cdkrs recover to start without data';
     return { waitsFor: `no reachable server has data. ${remedy}. ${MANUAL_PROMOTION}` };
   }
   if (now - since >= plan.whenEmptyAfter) return undefined;
   return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
+}
+
+const UNRANKED =
+  "the data files have lost their ends, so their positions cannot be read. See the runbook 'A damaged data file'";
+
+/** Each server rewrites its AOF at another time, so the size of a file without a mark is not comparable. */
+function hasUnrankedRival(promises: readonly Promised[], { position: best }: Promised): boolean {
+  const others = promises.map(({ position }) => position).filter((other) => other !== best && other.epoch > 0);
+  return (
+    best.repair === 'shortened' && others.some(({ file, repair }) => !best.file || (!file && repair === 'shortened'))
+  );
 }
 
 /** Whether the server is running with data that has been current: it has synced since its start or its last demotion. */

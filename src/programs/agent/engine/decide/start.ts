@@ -3,7 +3,7 @@ import { event } from '../../state/events.js';
 import type { ObservedState, ServerInfo } from '../../state/observed-state.js';
 import { idle, type Order, type Step, type Substitute } from '../../state/orders.js';
 import { hasData, hasDiscardedData } from '../../state/position.js';
-import { addressOf, isWritable, recentReport, recentReports } from '../../state/reports.js';
+import { activeOverride, addressOf, isWritable, recentReport, recentReports } from '../../state/reports.js';
 import { freshInfo, REPLY_MAX_AGE_MS, runningInfo } from '../../state/views.js';
 
 /** If the server is still not running this long after the agent ordered its start, the agent repeats the order. */
@@ -45,7 +45,8 @@ export function decideStart(
     return { ...idle(memory, 'start requested'), again: 100 };
   }
   if (data.there && data.foreign) return idle(NOT_STARTING, `${data.fault}`);
-  const master = member && runningMaster(observed, member);
+  // A server that an operator has chosen must not sync from the master that it is about to replace.
+  const master = member && !activeOverride(observed) ? runningMaster(observed, member) : undefined;
   // If the files have failed to load since the election chose them, the server would start empty.
   const hasLostChosenData = data.there && data.fault !== undefined && member?.choice?.position.epoch !== 0;
   if (!member || !((isChosen(member) && !hasLostChosenData) || master !== undefined || !isWritable(observed))) {

@@ -4,7 +4,7 @@ import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { idle, type Step } from '../../state/orders.js';
 import { hasDiscardedData } from '../../state/position.js';
-import { recentReports } from '../../state/reports.js';
+import { activeOverride, recentReports } from '../../state/reports.js';
 import { localServer, majority, runningInfo } from '../../state/views.js';
 import { isStallShared } from './disk-health.js';
 
@@ -57,6 +57,7 @@ export interface HangInput {
  * | Condition | Action |
  * |---|---|
  * | The volume's record is lost, so the server's position is unknown | Kill the server |
+ * | `recover` has staged salvaged files or a kept copy | Kill the server, so that it loads them |
  * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
  * | An election has chosen a server that started without its AOF | Kill the server, so that it loads its file |
  * | A client has enabled the AOF of such a server, which empties the file | Kill the server, so that its position is read again |
@@ -114,6 +115,7 @@ function whyUseless(
 ): string | undefined {
   const { plan, now, server, busySince, divergedRun } = observed;
   if (own?.server === 'recovering') return 'record-lost';
+  if (activeOverride(observed)?.isStaged) return 'recovering-from-a-copy';
   if (hasLostFile) return 'file-overwritten';
   if (isUnloaded) return own?.isPreparing ? 'elected-without-its-file' : undefined;
   if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readStateFile, writeStateFile } from '../../../../../src/programs/agent/storage/durable-files.js';
 import { RecordFile } from '../../../../../src/programs/agent/storage/record-file.js';
 import { planSalvage } from '../../../../../src/programs/agent/storage/salvage-plan.js';
+import { stageFiles, useStagedFiles } from '../../../../../src/programs/agent/storage/staged-files.js';
 import { DataDirectory } from '../../../../../src/programs/agent/storage/volume.js';
 import { VolumeFacts } from '../../../../../src/programs/agent/storage/volume-writes.js';
 import { checkEveryFault } from '../../../../support/agent/faulty-disk.js';
@@ -70,7 +71,8 @@ describe('with an error or a power failure at any file call', { timeout: 60_000 
       async (dir) => {
         const { volume, data } = await inspect(dir);
         const plan = await planSalvage({ format: 'append-only', path: volume.aofDir }, undefined, false);
-        await volume.stageSalvaged(plan.write);
+        await stageFiles(dir, plan.write);
+        await useStagedFiles(dir, data, 1);
         await volume.prepareStart(data);
       },
       async (dir, isDone) =>

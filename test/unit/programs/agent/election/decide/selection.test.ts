@@ -136,10 +136,10 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
     expect(outcomeOf(strict, election)).toContain(outcome);
   });
 
-  it('prefers the longest file if all files have lost their marks, and an intact file to those', () => {
+  it('waits if all files have lost their marks, and prefers an intact file to those', () => {
     const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
     const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
-    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toBe('guesses 1');
+    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
     expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
   });
 
