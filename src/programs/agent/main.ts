@@ -76,7 +76,8 @@ async function run(settings: AgentSettings): Promise<void> {
     { start, volume, listeners, transition: settings.tls?.transition?.stage },
     () => agent,
   );
-  await serveEndpoints({ port: settings.agentPort, bind: settings.bind, endpoints: all, longPolls });
+  const certificate = () => agent?.context.tlsStore?.secureContext;
+  await serveEndpoints({ port: settings.agentPort, bind: settings.bind, endpoints: all, longPolls, certificate });
   const roles = new RoleFeed(() => roleOf(all.readyz));
   if (settings.hasServer) await roles.serve(settings.rolePort, settings.bind);
   const resolveAll = () => resolveMembers({ settings, waiting: (reason) => waiting.set('agent', reason) });

@@ -1,4 +1,3 @@
-import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { signOrder } from '../../contract/order-signature.js';
@@ -17,7 +16,7 @@ import { newDumpName } from '../../contract/replacement.js';
 import { query, queryInfo } from '../../redis/client.js';
 import type { Address, Endpoint } from '../../redis/endpoint.js';
 import { type Info, keyCounts, type ReplicationPosition, totalKeys } from '../../redis/info.js';
-import { sendRequest } from '../runtime/http.js';
+import { agentRequest, sendRequest } from '../runtime/http.js';
 import { leadingStatus } from '../runtime/leading-status.js';
 import { retry } from '../runtime/retry.js';
 import { LinkClosed } from './replica-link.js';
@@ -145,8 +144,10 @@ export class ReceivingTopology {
     const { agents, password = '' } = this.options;
     const post =
       body === undefined ? {} : { method: 'POST', headers: { [SIGNATURE_HEADER]: signOrder(body, password) } };
-    const options = { ...agents[ordinal], path: INCARNATION_PATH, timeout: AGENT_TIMEOUT_MS, agent: false, ...post };
-    const response = await sendRequest(request(options), body);
+    // The status is public, and is polled too often for a handshake each time.
+    const tls = body === undefined ? undefined : this.options.servers[ordinal]?.tls;
+    const options = { path: INCARNATION_PATH, timeout: AGENT_TIMEOUT_MS, ...post };
+    const response = await sendRequest(agentRequest({ ...(agents[ordinal] as Address), tls }, options), body);
     const content = await text(response);
     if (response.headers['content-type'] === 'application/json') return JSON.parse(content) as OrderReply;
     throw new Error(`The agent of server ${ordinal} replied with status ${response.statusCode}: ${content.trim()}`);

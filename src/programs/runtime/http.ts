@@ -1,3 +1,7 @@
+import type { Socket } from 'node:net';
+import type { SecureContext } from 'node:tls';
+import { dial, type Endpoint } from '../../redis/endpoint.js';
+import { acceptOptionalTls } from './optional-tls.js';
 import { once } from 'node:events';
 import {
   type ClientRequest,
@@ -37,6 +41,11 @@ export interface HttpServerOptions {
    * @default - all addresses
    */
   readonly host?: string;
+  /**
+   * Returns the current certificate, if there is one. The port then accepts TLS too. Probes and scrapes stay in plaintext.
+   * @default - only plaintext
+   */
+  readonly certificate?: () => SecureContext | undefined;
   /** The GET handlers, by path. Any client can call them, so they must not change anything or return secrets. */
   readonly get: Readonly<Record<string, HttpHandler>>;
   /** The POST handlers, by path. Any client can call them, so they must authenticate the request themselves. */
@@ -69,6 +78,7 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
     const reply = await route(options, { path, query: new URLSearchParams(query), request, response });
     if (reply) sendReply(response, reply);
   });
+  if (options.certificate) addTls(server, options.certificate);
   // A POST from this pod has no timeout, and is never interrupted.
   limitConnections(server, MAX_CONNECTIONS, (socket) => socket.timeout === 0);
   server.headersTimeout = REQUEST_TIMEOUT_MS;
@@ -78,6 +88,16 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   // A failed accept(), for example with EMFILE, must not stop the program.
   server.on('error', () => {});
   return server;
+}
+
+function addTls(server: Server, certificate: () => SecureContext | undefined): void {
+  const [readHttp] = server.listeners('connection');
+  const serve = (socket: Socket) => readHttp?.call(server, socket);
+  server.removeAllListeners('connection').on('connection', (socket: Socket) => {
+    const context = certificate();
+    if (context) acceptOptionalTls(socket, context, serve);
+    else serve(socket);
+  });
 }
 
 function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): ReturnType<HttpHandler> {
@@ -112,6 +132,15 @@ export function metricsReply(body: string): HttpReply {
 
 export function jsonReply(value: unknown): HttpReply {
   return { status: 200, body: JSON.stringify(value), contentType: 'application/json' };
+}
+
+/**
+ * Creates a request to an agent, on a connection of its own. With `tls`, nothing is sent before the agent's certificate
+ * has been verified, because a signature would let its reader guess the password offline.
+ */
+export function agentRequest(agent: Pick<Endpoint, 'host' | 'port' | 'tls'>, options: RequestOptions): ClientRequest {
+  const createConnection = () => dial(agent).setTimeout(options.timeout ?? 0);
+  return httpRequest({ host: agent.host, port: agent.port, ...options, createConnection });
 }
 
 /** Sends a request and waits for the response headers. Rejects on an error, or when the request's `timeout` expires. */

@@ -2,7 +2,6 @@
 // writes back, and reports the outage and any loss.
 
 import { createHash, randomUUID } from 'node:crypto';
-import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAgentStatus } from '../../contract/agent-status.js';
@@ -20,7 +19,7 @@ import type { CheckReport, DrillMeasurements } from '../../contract/verification
 import { DRILL_POLL_MS, DRILL_STEPS_MS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/endpoint.js';
 import { within } from '../../redis/timer.js';
-import { fetchText, sendRequest } from '../runtime/http.js';
+import { agentRequest, fetchText, sendRequest } from '../runtime/http.js';
 import { TestKeys } from './check.js';
 import { type DrillTimeline, describe, evaluateDrill, measure } from './drill-evaluation.js';
 import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
@@ -269,12 +268,12 @@ async function switchOver(settings: ProgramSettings, survey: Survey, stop: Abort
   );
 }
 
-async function submit({ topology, password = '' }: ProgramSettings, agent: Address, asked: SwitchoverRequest) {
+async function submit({ topology, password = '', tls }: ProgramSettings, agent: Address, asked: SwitchoverRequest) {
   const body = JSON.stringify(asked);
   const passwordHash = createHash('sha256').update(password).digest('hex');
   const headers = { [SIGNATURE_HEADER]: signSwitchover(topology, body, passwordHash) };
-  const options = { ...agent, method: 'POST', path: SWITCHOVER_PATH, headers, timeout: OPERATION_TIMEOUT_MS };
-  const response = await sendRequest(request(options), body);
+  const options = { method: 'POST', path: SWITCHOVER_PATH, headers, timeout: OPERATION_TIMEOUT_MS };
+  const response = await sendRequest(agentRequest({ ...agent, tls }, options), body);
   const reply = await text(response);
   if (response.statusCode !== 202) throw new Error(reply.trim());
 }

@@ -9,6 +9,7 @@ import { within } from '../../../redis/timer.js';
 import {
   type HttpExchange,
   type HttpReply,
+  type HttpServerOptions,
   jsonReply,
   metricsReply,
   probeReply,
@@ -46,7 +47,7 @@ export interface AgentEndpoints {
   status(): AgentStatus;
 }
 
-export interface HttpProps {
+export interface HttpProps extends Pick<HttpServerOptions, 'certificate'> {
   readonly port: number;
   /** The value of the `bind` directive. Only the first address is used, and `*` means all addresses. */
   readonly bind: string;
@@ -60,13 +61,14 @@ const SCRAPE_WAIT_MS = 200;
 const STATUS_WAIT_MS = TEST_WRITE_TIMEOUT_MS + 100;
 
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
-export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps): Promise<Server> {
+export function serveEndpoints({ port, bind, endpoints, longPolls, certificate }: HttpProps): Promise<Server> {
   const incarnation = (exchange: HttpExchange) => serveIncarnation(exchange, endpoints.incarnation(), longPolls);
   const switchover = ({ request }: HttpExchange) => serveSwitchover(request, endpoints.switchover());
   const status = () => ({ status: 200, body: formatAgentStatus(endpoints.status()), contentType: 'application/json' });
   return serveHttp({
     port,
     host: listenHostOf(bind),
+    certificate,
     signedPost: { [INCARNATION_PATH]: incarnation, [SWITCHOVER_PATH]: switchover },
     get: {
       [INCARNATION_PATH]: incarnation,

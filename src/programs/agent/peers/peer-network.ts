@@ -5,10 +5,11 @@
 // payload. A line can therefore not be forged, replayed or reflected, and every report is newer than the connection.
 // With TLS, the dialer also verifies the listener's certificate, so that no stranger sees a signature.
 
+import { acceptOptionalTls } from '../../runtime/optional-tls.js';
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { connect as connectTls, type SecureContext, TLSSocket } from 'node:tls';
+import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { TlsConnectOptions } from '../../../redis/endpoint.js';
 import { Periodic } from '../loop/drive/periodic.js';
 import { MAX_EPOCH } from '../sentinel/decide/sentinel-votes.js';
@@ -26,8 +27,6 @@ const MAX_CONNECTIONS = 256;
 /** The number of heartbeats that are signed at once. Most of the CPU time of a single signature is spent on cache misses. */
 const HEARTBEAT_BATCH = 16;
 const NONCE = /^[0-9a-f]{32}$/;
-/** The first byte of a TLS handshake. No nonce begins with it. */
-const TLS_HANDSHAKE = 0x16;
 
 interface PeerTls {
   /** Returns the current certificate. */
@@ -115,14 +114,9 @@ export class PeerNetwork {
       this.open(socket);
       return;
     }
-    const timeout = setTimeout(() => socket.destroy(), SILENCE_TIMEOUT_MS).unref();
-    socket.on('error', () => {});
-    socket.once('data', (first: Buffer) => {
-      clearTimeout(timeout);
-      socket.pause().unshift(first);
-      const isTls = first[0] === TLS_HANDSHAKE;
-      if (this.isClosed || !(isTls || tls.acceptsPlaintext)) socket.destroy();
-      else this.open(isTls ? new TLSSocket(socket, { isServer: true, secureContext: tls.context() }) : socket.resume());
+    acceptOptionalTls(socket, tls.context(), (accepted, isTls) => {
+      if (this.isClosed || !(isTls || tls.acceptsPlaintext)) accepted.destroy();
+      else this.open(accepted);
     });
   }
 

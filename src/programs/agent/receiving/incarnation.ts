@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { request } from 'node:http';
 import { join } from 'node:path';
 import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../../contract/receiving.js';
-import { sendRequest } from '../../runtime/http.js';
+import { agentRequest, sendRequest } from '../../runtime/http.js';
 import type { AgentContext } from '../agent-context.js';
 import { readText } from '../common/files.js';
 import type { ActivePasswords } from '../config/config-files.js';
@@ -99,10 +98,15 @@ export class PodIncarnation implements IncarnationHost {
     after: string | undefined,
   ): Promise<IncarnationStatus | undefined> {
     const { endpointOf, settings } = this.context;
-    const { host } = endpointOf(member, settings.agentPort);
+    const agent = endpointOf(member, settings.agentPort);
     const path = after === undefined ? INCARNATION_PATH : `${INCARNATION_PATH}?after=${after}`;
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-    const response = await sendRequest(request({ host, port: settings.agentPort, path, signal }));
+    const get = (tls?: typeof agent.tls) => sendRequest(agentRequest({ ...agent, tls }, { path, signal }));
+    const response = await get(agent.tls).catch((error: Error) => {
+      // During an upgrade, an agent of the previous version replies in plaintext. This request has no signature.
+      if (!/wrong version number|packet length too long/.test(error.message)) throw error;
+      return get();
+    });
     if (response.statusCode === 200) return parseStatus((await readJson(response)).value);
     response.resume();
     return undefined;
