@@ -19,8 +19,8 @@ import { type Info, keyCounts, type ReplicationPosition, totalKeys } from '../..
 import { agentRequest, sendRequest } from '../runtime/http.js';
 import { leadingStatus } from '../runtime/leading-status.js';
 import { retry } from '../runtime/retry.js';
-import { LinkClosed } from './replica-link.js';
 import { dataMemory, memoryProblem } from './preflight.js';
+import { LinkClosed } from './replica-link.js';
 
 export interface ReceivingTopologyOptions {
   /** The agents' HTTP addresses, by ordinal. */

@@ -1,7 +1,3 @@
-import type { Socket } from 'node:net';
-import type { SecureContext } from 'node:tls';
-import { dial, type Endpoint } from '../../redis/endpoint.js';
-import { acceptOptionalTls } from './optional-tls.js';
 import { once } from 'node:events';
 import {
   type ClientRequest,
@@ -12,7 +8,11 @@ import {
   type Server,
   type ServerResponse,
 } from 'node:http';
+import type { Socket } from 'node:net';
+import type { SecureContext } from 'node:tls';
+import { dial, type Endpoint } from '../../redis/endpoint.js';
 import { limitConnections } from './connection-limit.js';
+import { acceptOptionalTls } from './optional-tls.js';
 
 export interface HttpReply {
   readonly status: number;

@@ -37,7 +37,11 @@ async function receiving(tls: Tls, agent?: string) {
   const { endpoints } = rehearsal;
   const { address, recorded } = await listenIn({ host: endpoints.addressOf('cache-0'), port: endpoints.agentPort });
   const order = async (tls: TlsConnectOptions | undefined) => {
-    const topology = new ReceivingTopology({ agents: [address], servers: [{ ...address, tls }], password: endpoints.password });
+    const topology = new ReceivingTopology({
+      agents: [address],
+      servers: [{ ...address, tls }],
+      password: endpoints.password,
+    });
     return topology.order(0, await topology.status(0), ATTACH);
   };
   return { order, recorded, trusted: { ca: rehearsal.authority.certificate } };
@@ -55,14 +59,21 @@ describe.skipIf(!hasOpenssl())('with TLS (needs openssl)', { timeout: 120_000 },
   });
 
   it('agents agree on the phase with peers that serve only plaintext, but no order is downgraded', async () => {
-    const agent = await patchedAgent({ source: 'main.ts', from: 'agent?.context.tlsStore?.secureContext', to: 'undefined' });
+    const agent = await patchedAgent({
+      source: 'main.ts',
+      from: 'agent?.context.tlsStore?.secureContext',
+      to: 'undefined',
+    });
     const { order, recorded, trusted } = await receiving(Tls.fromSecret(), agent);
     await expect(order(trusted)).rejects.toThrow();
     expect(recorded()).not.toContain(SIGNATURE_HEADER);
   });
 
   it("a drill's switchover works", async () => {
-    const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret(), verification: { drill: Drill.switchover() } });
+    const { rehearsal, master } = await healthyRehearsal({
+      tls: Tls.fromSecret(),
+      verification: { drill: Drill.switchover() },
+    });
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
     expect(await rehearsal.healthy()).not.toBe(master);
   });

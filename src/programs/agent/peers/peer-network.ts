@@ -5,12 +5,12 @@
 // payload. A line can therefore not be forged, replayed or reflected, and every report is newer than the connection.
 // With TLS, the dialer also verifies the listener's certificate, so that no stranger sees a signature.
 
-import { acceptOptionalTls } from '../../runtime/optional-tls.js';
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { TlsConnectOptions } from '../../../redis/endpoint.js';
+import { acceptOptionalTls } from '../../runtime/optional-tls.js';
 import { Periodic } from '../loop/drive/periodic.js';
 import { MAX_EPOCH } from '../sentinel/decide/sentinel-votes.js';
 import type { AgentReport } from '../state/observed-state.js';
