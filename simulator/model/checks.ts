@@ -224,11 +224,11 @@ export class Checks {
    * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The result
    * includes the time for two fsyncs, because the server may have to finish them before it can reply.
    */
-  private silence({ stoppedAt, stalled: lastStall, disk, blockedMs }: SimulatedServer): number {
+  private silence({ stoppedAt, stalled: lastStall, disk, longestWaitMs }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;
     const isJustBack = lastStall !== undefined && this.now - lastStall.until <= rounds;
     const since = stoppedAt ?? (isJustBack ? lastStall.since : undefined);
-    return since === undefined ? blockedMs : this.now - since + rounds;
+    return since === undefined ? longestWaitMs : Math.max(longestWaitMs, this.now - since + rounds);
   }
 
   /**

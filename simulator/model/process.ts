@@ -47,6 +47,7 @@ export abstract class Process {
   /** The start time of the latest busy period, in which the process was blocked (for example by an fsync). */
   private busySince = 0;
   private previousBusySince = 0;
+  private isBusyAgain = false;
   private stops = 0;
   private inbox: Waiting[] = [];
   /** The timer that handles the queued input when the busy period ends. */
@@ -71,6 +72,11 @@ export abstract class Process {
   /** How long the process has been blocked in its current system call, in milliseconds. */
   get blockedMs(): number {
     return this.busyUntil > this.events.now ? this.events.now - this.busySince : 0;
+  }
+
+  /** How long a request can have waited, in milliseconds. One that arrives during an fsync also waits for the next. */
+  get longestWaitMs(): number {
+    return this.blockedMs > 0 && this.isBusyAgain ? this.events.now - this.previousBusySince : this.blockedMs;
   }
 
   /** Whether PING gets an error that Sentinel treats as a failure. */
@@ -136,6 +142,7 @@ export abstract class Process {
     const until = this.events.now + ms;
     if (until <= this.busyUntil) return;
     if (this.busyUntil <= this.events.now) {
+      this.isBusyAgain = this.busyUntil === this.events.now;
       this.previousBusySince = this.busySince;
       this.busySince = this.events.now;
     }

@@ -3,7 +3,7 @@ import { bothWays } from '../model/fault-injector.js';
 import { COMMANDS, type Impairment, REPLICATION, REPORTS } from '../model/network.js';
 import { detailsOf, type Random } from '../model/random.js';
 import type { SimulatedServer } from '../model/server.js';
-import { FAULTS_END, type Fault } from './faults.js';
+import { FAULTS_END, type Fault, limitedBandwidth } from './faults.js';
 import type { FaultEffect, FaultEffects, FaultSchedule } from './schedule.js';
 
 /** The mean pause of a virtual machine during a live migration, in milliseconds. */
@@ -146,11 +146,9 @@ export const FAULT_EFFECTS: FaultEffects = {
       disk[level] = false;
     };
   }),
-  'limit-bandwidth': sickness((schedule, host, chance) => {
-    const { writers, writeEveryMs, writeBytes = 0 } = schedule.world.setting;
-    const written = (1000 * writers * writeBytes) / writeEveryMs;
-    return schedule.limitBandwidth(schedule.linksOf(host), written * (0.1 + 0.8 * chance));
-  }),
+  'limit-bandwidth': sickness((schedule, host, chance) =>
+    schedule.limitBandwidth(schedule.linksOf(host), limitedBandwidth(schedule.world.setting, chance)),
+  ),
   'drop-large-packets': sickness((schedule, host) => schedule.dropLargePackets(schedule.linksOf(host))),
   'block-server-port': sickness((schedule, host) => schedule.blockPort(host, 'server')),
   'block-sentinel-port': sickness((schedule, host) => schedule.blockPort(host, 'sentinel')),

@@ -1,3 +1,4 @@
+import { MIN_LINK_BYTES_PER_SECOND } from '../../src/programs/agent/election/decide/trickle.js';
 import { Random } from '../model/random.js';
 import type { Setting } from '../model/setting.js';
 
@@ -126,9 +127,19 @@ const HARMLESS: ReadonlySet<FaultKind> = new Set([
   'hang-sentinel',
 ]);
 
-/** Whether a schedule has only faults that must not lose an acknowledged write. */
-export function losesNothing(faults: readonly Fault[]): boolean {
-  return faults.every(({ kind }) => HARMLESS.has(kind));
+/**
+ * Whether a schedule has only faults that must not lose an acknowledged write. A link below the minimum rate counts as
+ * broken, so the profile's bound on the loss applies instead.
+ */
+export function losesNothing(setting: Setting, faults: readonly Fault[]): boolean {
+  const breaksLink = ({ kind, chance }: Fault) =>
+    kind === 'limit-bandwidth' && limitedBandwidth(setting, chance) < MIN_LINK_BYTES_PER_SECOND;
+  return faults.every((fault) => HARMLESS.has(fault.kind) && !breaksLink(fault));
+}
+
+/** Returns the bytes per second of a throttled link: 10 to 90% of the write rate, depending on `chance`. */
+export function limitedBandwidth({ writers, writeEveryMs, writeBytes = 0 }: Setting, chance: number): number {
+  return ((1000 * writers * writeBytes) / writeEveryMs) * (0.1 + 0.8 * chance);
 }
 
 function failuresOf({ policy }: Setting): FaultKind[] {

@@ -222,7 +222,7 @@ function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault
   if (setting.isSick && severity !== 'beyond') checkLossBound(world, missing.acknowledged);
   // Without persistence, severity `beyond` can stop every server that holds the data.
   const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
-  if (keepsData && losesNothing(faults)) checks.lost(missing.acknowledged, 'a planned stop lost a write');
+  if (keepsData && losesNothing(setting, faults)) checks.lost(missing.acknowledged, 'a planned stop lost a write');
   // Only `strict` keeps the latest writes through a full outage.
   const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
   if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);

@@ -78,7 +78,7 @@ describe.each<SettingOptions>([
 
   it('a restart of the agent lets no write through while the replicas lag', () =>
     forEachSeed(options, (topology) => {
-      topology.limitBandwidth(0, BYTES_PER_SECOND / 20);
+      topology.limitBandwidth(0, BYTES_PER_SECOND / 15);
       topology.run(6000);
       const { lastAcknowledgedAt } = topology.world.ledger;
       topology.pod(0).killAgent();

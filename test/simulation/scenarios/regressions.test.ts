@@ -221,6 +221,12 @@ it.each([
   ['a cache whose stopping master cannot write its promise elects the replica', 14_793],
   ["a failover that the sick master's own Sentinel cannot finish is taken over by the agents", 2490],
   ['a stalled master whose agent has restarted acknowledges nothing after its replacement', 3303],
+  ['a cache whose stopping master stalls while it writes its promise elects the replica', 6190],
+  ['a Sentinel whose promoted server has failed does not block the next election', 9264],
+  ['a replaced master is elected again if no server can reach its successor', 7803],
+  ['a replaced master is elected again if the only other candidate has restarted', 4081],
+  ['a replaced master that reaches neither its successor nor an agent releases its clients', 8168],
+  ['replicas that restart just after a switchover stay comparable', 5238],
 ])('%s', (_, seed) => {
   expect(runSeed(seed, { isSick: true }).violations).toEqual([]);
 });

@@ -61,6 +61,37 @@ describe.each(PROFILES)('in %s', (profile) => {
     }),
   );
 
+  it.each([1000, 3000])('writes continue if the link of the master carries %i bytes per second', (bytesPerSecond) =>
+    simulate(
+      profile,
+      (topology) => {
+        topology.limitBandwidth(0, bytesPerSecond);
+        const end = topology.now + 25_000;
+        while (topology.now < end) topology.writesResume(MAX_OUTAGE_MS);
+        expect(topology.failovers).toBeLessThanOrEqual(1);
+      },
+      { writers: 4, waitShare: 0 },
+    ),
+  );
+
+  it.each([
+    ["the master's link is slow, but usable", 0, 25_000],
+    ["only one replica's link is unusable", 1, 1000],
+  ])('nothing is moved if %s', (_, ordinal, bytesPerSecond) =>
+    simulate(profile, (topology) => {
+      topology.limitBandwidth(ordinal, bytesPerSecond);
+      topology.run(40_000);
+      expect(topology.failovers).toBe(0);
+    }),
+  );
+
+  it('a master is replaced if its large packets are dropped and its agent hangs', () =>
+    simulate(profile, (topology) => {
+      topology.dropLargePackets(0);
+      topology.starveAgent(0, 60_000);
+      topology.until('a new master', () => topology.failovers > 0, MAX_OUTAGE_MS);
+    }));
+
   it.each([3000, 15_000])('nothing is killed or moved if all disks stall for %i ms', (ms) =>
     simulate(profile, (topology) => {
       for (const ordinal of [0, 1, 2]) topology.stallDisk(ordinal, ms);
@@ -256,3 +287,14 @@ it('a replica that cannot sync stops at once, although the master has no other',
     topology.delete(2, 10_000);
     topology.until('the pod has stopped', () => topology.pod(2).state === 'gone', 5000);
   }));
+
+it('a crashed cache master leaves the failover to the Sentinels if it cannot see its replicas or their agents', () => {
+  const topology = SimulatedTopology.healthy(1, { profile: 'cache' }, SMALL_DATA);
+  topology.run(5000);
+  topology.dropLargePackets(0);
+  for (const ordinal of [1, 2]) topology.starveAgent(ordinal, 60_000);
+  topology.run(500);
+  topology.kill(0);
+  topology.run(50_000);
+  expect([topology.failovers, topology.violations]).toEqual([1, []]);
+});

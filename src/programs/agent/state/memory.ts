@@ -5,6 +5,7 @@ import type { RoleMemory } from '../election/decide/role.js';
 import type { SlowMasterMemory } from '../election/decide/slow-master.js';
 import type { SuspicionMemory } from '../election/decide/suspicion.js';
 import type { SwitchoverMemory } from '../election/decide/switchover.js';
+import type { Trickle } from '../election/decide/trickle.js';
 import type { StartMemory } from '../engine/decide/start.js';
 import type { FenceMemory } from '../fencing/decide/fence.js';
 import type { LeaseMemory, NodeLossMemory } from '../fencing/decide/lease.js';
@@ -50,6 +51,7 @@ export interface Memory {
   readonly disk: DiskMemory;
   readonly slowMaster: SlowMasterMemory;
   readonly suspicion: SuspicionMemory;
+  readonly trickle?: Trickle;
   readonly syncBackoff: SyncBackoffMemory;
   readonly clockStep: ClockStepMemory;
   readonly sentinel: SentinelMemory;

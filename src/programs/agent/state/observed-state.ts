@@ -95,6 +95,8 @@ export interface ReplicationHints {
   readonly lagging: readonly number[];
   /** The replicas that a Sentinel must not promote, because another server has much newer data. */
   readonly unpromotable: readonly number[];
+  /** Set in `durable` if replies wait half of `maxLag` for the replicas. Many clients time out by then. */
+  readonly delaysReplies?: true;
   /** The end of the master's replication stream, if the master is stopping without a switchover. */
   readonly stoppedAt?: { readonly id: string; readonly offset: number };
 }

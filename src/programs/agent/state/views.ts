@@ -73,10 +73,15 @@ export function freshView(seen: ObservedSentinel | undefined, since: number): Ma
   return seen?.view && seen.viewAt >= since ? seen.view : undefined;
 }
 
-/** Whether any Sentinel reports that it has been elected to lead a failover. */
+/**
+ * Whether a Sentinel leads a failover that can still succeed. If the promoted server fails before the replicas follow it,
+ * the leader waits for that server without a timeout, and no longer counts.
+ */
 export function isSentinelElected(observed: ObservedState, since: number): boolean {
-  for (const seen of observed.sentinels.values()) if (freshView(seen, since)?.elected) return true;
-  return false;
+  const views = [...observed.sentinels.values()].flatMap((seen) => freshView(seen, since) ?? []);
+  const isDown = (address: MemberAddress) =>
+    views.some(({ master, monitored = master, subjectivelyDown }) => monitored === address && subjectivelyDown);
+  return views.some(({ elected, master, monitored = master }) => elected && !(master !== monitored && isDown(master)));
 }
 
 /**

@@ -356,7 +356,9 @@ function whyNotYet(
   if (!isFailover || now - since >= plan.downAfter + plan.failoverTimeout) return undefined;
   const unattended = missing.filter((ordinal) => {
     const seen = observed.servers.get(plan.servers[ordinal] as string);
-    if (ordinal === master || !seen || isSilent(seen, now)) return false;
+    if (ordinal === master || !seen) return false;
+    // If this agent is in a minority, the silence may be its own fault. Its votes would then only block the Sentinels.
+    if (isSilent(seen, now)) return !isMajority(reachable, plan.servers.length);
     const info = freshInfo(seen, since);
     return info ? info.priority !== 0 : seen.askedAt < since;
   });

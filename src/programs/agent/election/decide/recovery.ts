@@ -15,6 +15,7 @@ import {
   describeSentinelShortage,
   freshInfo,
   freshView,
+  isSilent,
   majority,
   REPLY_MAX_AGE_MS,
   reportedMaster,
@@ -117,7 +118,9 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   // A replaced master accepts writes until its agent adopts the new one, which that agent may be unable to reach.
   const isJoinedByPeer =
     master !== plan.ordinal && member.peers.some(({ term }) => term.epoch === epoch && term.master === master);
-  if (!isConfirmed && !isJoinedByPeer) return idle(undefined, `the Sentinels report ${address} as master`, needs);
+  const isDeserted = reported.votes >= majority(plan.sentinels.length) && haveReplicasLeft(observed, address);
+  if (!isConfirmed && !isJoinedByPeer && !isDeserted)
+    return idle(undefined, `the Sentinels report ${address} as master`, needs);
   const [info, run] = [runningInfo(observed), server.run];
   if (server.state === 'running' && !info) return idle(undefined, 'querying the local server', needs);
   const hasSynced = info?.master === address && info.linkUp;
@@ -135,6 +138,14 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   const ancestry = position && ancestryOf({ term: record.term, position });
   const term = { epoch, master, isWritable: true, startOffset: 0, lineage: record.term.lineage, ancestry };
   return idle({ ...record, promised: { ...NO_BALLOT, epoch }, term, joinedWith }, `adopting the master ${address}`);
+}
+
+/** Whether this master refuses writes because it has no replicas, and cannot ask `successor` for its role. */
+function haveReplicasLeft(observed: ObservedState, successor: string): boolean {
+  const { plan, now, servers } = observed;
+  const info = runningInfo(observed);
+  if (info?.role !== 'master' || successor === plan.me || !isSilent(servers.get(successor), now)) return false;
+  return plan.minReplicas > 0 && info.replicas.length === 0;
 }
 
 const NOTHING_TO_ADOPT = idle(undefined, 'the Sentinels report no newer master');

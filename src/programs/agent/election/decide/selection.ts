@@ -6,9 +6,9 @@ import { compareFiles, type Position, type ReceivedPosition } from '../../protoc
 import { isElectable } from '../../protocol/rules.js';
 import type { Choice, Term } from '../../protocol/state.js';
 import { withLastWrites } from '../../replication/decide/replication-hints.js';
-import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import type { AgentReport, ObservedState, ServerCondition } from '../../state/observed-state.js';
 import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from '../../state/reports.js';
-import { freshInfo, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
+import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
 
@@ -33,6 +33,18 @@ export interface SelectionInput {
   readonly since: number;
 }
 
+/** The promises so far, of which at least one is from a candidate. */
+interface Tally extends SelectionInput {
+  /** The candidates, best first. */
+  readonly ranked: readonly Promised[];
+  readonly best: Promised;
+  /** The servers that have not promised. */
+  readonly missing: readonly number[];
+  /** Those missing servers that the election has not passed over. */
+  readonly expected: readonly number[];
+  readonly lastTerm: Term;
+}
+
 /** A choice, or the reason why the election must wait. */
 export type Selection = { readonly choice: Choice; readonly isCertain: boolean } | { readonly waitsFor: string };
 
@@ -54,7 +66,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | A server's files cannot be read, and no server has their data | Wait |
  * | The best files have lost their ends, and one has no mark left | Wait, because only `recover` can count their keys |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
- * | `cache`: no server has data | Choose an empty server after 30 s |
+ * | `cache`: no server has data | Choose an empty server after 30 s, unless a silent server's Sentinel replies |
  */
 export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
   const { plan, now } = observed;
@@ -66,41 +78,58 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
 
   const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
   const missing = [...Array(length).keys()].filter((ordinal) => !promises.some((one) => one.ordinal === ordinal));
-  const conditionOf = (ordinal: number) => (ordinal === plan.ordinal ? own : recentReport(observed, ordinal))?.server;
-  const [lastTerm] = [own, ...promises].map(({ term }) => term).sort((a, b) => b.epoch - a.epoch);
+  const lastTerm = promises.reduce((last, { term }) => (term.epoch > last.epoch ? term : last), own.term);
   const [best] = ranked;
-  const isLive = best !== undefined && wasInSync(best);
+  if (!best) return waitFor(missing);
+  const expected = missing.filter((ordinal) => !(wasInSync(best) && isPassedOver(observed, input, ordinal, best)));
+  const tally: Tally = { ...input, ranked, best, missing, expected, lastTerm };
+  const wait = waitForPromises(observed, tally) ?? waitForLastMaster(observed, tally);
+  if (wait) return wait;
+  return requiresProof(observed, tally) ? selectWithProof(tally) : selectBestEffort(observed, tally);
+}
+
+/** The safety check of `strict` and `durable` (rule 3). It depends on no timer, and not on the order of the ranking. */
+function selectWithProof({ ranked, promises, best, missing }: Tally): Selection {
+  const proven = ranked.find((candidate) => isElectable(candidate, promises));
+  return proven ? { choice: choiceOf(proven), isCertain: true } : waitForProof(promises, best, missing);
+}
+
+/** Chooses the best candidate, unless a server that has not promised is worth waiting for. */
+function selectBestEffort(observed: ObservedState, tally: Tally): Selection {
+  const { best, promises, own, expected, lastTerm, since } = tally;
+  const selection = { choice: choiceOf(best), isCertain: isElectable(best, promises) };
+  if (selection.isCertain && wasInSync(best)) return selection;
+  const isLoading = (ordinal: number) => !wasInSync(best) && conditionOf(observed, own, ordinal) === 'loading';
+  const rivals = expected.filter((one) => isLoading(one) || mayBeAhead(observed, one, best, lastTerm.master, since));
+  return rivals.length > 0 ? waitFor(rivals) : (whyNotBest(observed, tally) ?? selection);
+}
+
+/** Returns the reason to wait if a reachable agent is about to promise. */
+function waitForPromises(observed: ObservedState, tally: Tally): Selection | undefined {
+  const { best, own, missing, expected, lastTerm, since } = tally;
   const lost = lostMaster(observed, lastTerm, since);
-  const expected = missing.filter((ordinal) => !(isLive && isPassedOver(observed, input, ordinal, best)));
-  const awaited = expected.filter(
-    (ordinal) =>
-      ordinal !== lost && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
-  );
-  if (!best || (awaited.length > 0 && awaitsPromises(observed, best, since))) return waitFor(best ? awaited : missing);
-
+  const awaited = expected.filter((ordinal) => {
+    const condition = conditionOf(observed, own, ordinal);
+    return ordinal !== lost && (condition === 'running' || (condition === 'stopped' && !wasInSync(best)));
+  });
+  if (awaited.length > 0 && awaitsPromises(observed, best, since)) return waitFor(awaited);
   // The Sentinels of a new topology start with server 0 as master.
-  if (lastTerm?.epoch === 0 && missing.includes(0) && conditionOf(0) !== undefined) return waitFor([0]);
+  const awaitsFirst = lastTerm.epoch === 0 && missing.includes(0) && conditionOf(observed, own, 0) !== undefined;
+  return awaitsFirst ? waitFor([0]) : undefined;
+}
 
-  const master = lastTerm?.master;
-  const hasRestarted = !isLive && best.position.epoch > 0;
-  if (
-    hasRestarted &&
-    !(plan.holdsReplies && lastTerm?.isWritable) &&
-    master !== undefined &&
-    missing.includes(master)
-  ) {
-    const limit = `Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
-    if (now - since < plan.whenAbandonedAfter)
-      return { waitsFor: `the last master, server ${master}, is not back. ${limit}` };
-  }
-  const certain = ranked.find((candidate) => isElectable(candidate, promises));
-  const needsProof = lastTerm?.isWritable && requiresProof(observed, missing);
-  if (certain && (needsProof || (certain === best && isLive))) return { choice: choiceOf(certain), isCertain: true };
-  if (needsProof) return waitForProof(promises, best, missing);
-  const isLoading = (ordinal: number) => !isLive && conditionOf(ordinal) === 'loading';
-  const rivals = expected.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
-  if (rivals.length > 0) return waitFor(rivals);
-  return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+/** Returns the reason to wait after a full outage, if only the last master has the unconfirmed writes. */
+function waitForLastMaster({ plan, now }: ObservedState, tally: Tally): Selection | undefined {
+  const { best, missing, lastTerm, since } = tally;
+  const { master, isWritable } = lastTerm;
+  if (wasInSync(best) || best.position.epoch === 0 || (plan.holdsReplies && isWritable)) return undefined;
+  if (master === undefined || !missing.includes(master) || now - since >= plan.whenAbandonedAfter) return undefined;
+  const limit = `Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
+  return { waitsFor: `the last master, server ${master}, is not back. ${limit}` };
+}
+
+function conditionOf(observed: ObservedState, own: AgentReport, ordinal: number): ServerCondition | undefined {
+  return (ordinal === own.ordinal ? own : recentReport(observed, ordinal))?.server;
 }
 
 function selectRequested(
@@ -125,7 +154,10 @@ function rank(input: SelectionInput): Promised[] {
   if (next === ranked[0]) return ranked;
   // A replaced master that cannot sync from the suspect stays ahead of the replicas, and must not hide them.
   const proven = others.filter((other) => wasInSync(other) && isElectable(other, promises));
-  return [...new Set([...proven, ...ranked])];
+  // If no server has lost its data or is missing, the best of the others has every write that the suspect has replicated.
+  const isComplete = promises.length >= input.own.size && promises.every(({ position }) => position.epoch > 0);
+  const running = isComplete && next?.position.stream ? [next] : [];
+  return [...new Set([...proven, ...running, ...ranked])];
 }
 
 /** Whether the election stops waiting for a server's promise, because that server would be a worse master than `best`. */
@@ -148,15 +180,16 @@ function awaitsPromises({ now, incarnation }: ObservedState, best: Promised, sin
 }
 
 /** Whether the successor of a master must provably have every confirmed write. A restore gives up those writes anyway. */
-function requiresProof({ plan, incarnation }: ObservedState, missing: readonly number[]): boolean {
+function requiresProof({ plan, incarnation }: ObservedState, { missing, lastTerm }: Tally): boolean {
+  if (!plan.strict || !lastTerm.isWritable || isRestoring(incarnation?.record)) return false;
   // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
-  return plan.strict && (plan.syncsWrites || missing.length > 0) && !isRestoring(incarnation?.record);
+  return plan.syncsWrites || missing.length > 0;
 }
 
 /** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */
-function lostMaster(observed: ObservedState, term: Term | undefined, since: number): number | undefined {
-  const master = term?.master;
-  if (master === undefined || master === observed.plan.ordinal || term?.isWritable !== isWritable(observed))
+function lostMaster(observed: ObservedState, term: Term, since: number): number | undefined {
+  const { master } = term;
+  if (master === undefined || master === observed.plan.ordinal || term.isWritable !== isWritable(observed))
     return undefined;
   return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
 }
@@ -186,12 +219,7 @@ function mayBeAhead(
 }
 
 /** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */
-function whyNotBest(
-  observed: ObservedState,
-  { promises, since }: SelectionInput,
-  best: Promised,
-  missing: readonly number[],
-): Selection | undefined {
+function whyNotBest(observed: ObservedState, { promises, since, best, missing }: Tally): Selection | undefined {
   const { plan, now } = observed;
   const hasMajority = isMajority(
     promises.map(({ ordinal }) => ordinal),
@@ -219,6 +247,8 @@ function whyNotBest(
         : 'All servers are empty. Restore a backup, or run cdkrs recover to start without data';
     return { waitsFor: `no reachable server has data. ${remedy}. ${MANUAL_PROMOTION}` };
   }
+  const hidden = missing.filter((ordinal) => isHidden(observed, ordinal));
+  if (hidden.length > 0) return waitFor(hidden);
   if (now - since >= plan.whenEmptyAfter) return undefined;
   return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
 }
@@ -232,6 +262,13 @@ function hasUnrankedRival(promises: readonly Promised[], { position: best }: Pro
   return (
     best.repair === 'shortened' && others.some(({ file, repair }) => !best.file || (!file && repair === 'shortened'))
   );
+}
+
+/** Whether a server is silent although its pod's Sentinel replies. That server is probably running, and has its data. */
+function isHidden({ plan, now, servers, sentinels }: ObservedState, ordinal: number): boolean {
+  const sentinel = plan.hasSentinel ? sentinels.get(plan.sentinels[ordinal] ?? '') : undefined;
+  const isPodUp = freshView(sentinel, now - REPLY_MAX_AGE_MS) !== undefined;
+  return isPodUp && isSilent(servers.get(plan.servers[ordinal] ?? ''), now);
 }
 
 /** Whether the server is running with data that has been current: it has synced since its start or its last demotion. */

@@ -20,6 +20,8 @@ const NOISE_MS = 8;
 export interface DiskMemory {
   readonly pending?: { readonly number: number; readonly since: number };
   readonly finishedAt?: number;
+  /** The time since which a server without persistence has been writing its record. */
+  readonly savingSince?: number;
   /** The durations of the last test writes in milliseconds, newest first. */
   readonly samples: readonly number[];
   /** The result for the other agents. Undefined until there is a result. */
@@ -49,8 +51,7 @@ export function decideDiskProbe(
   nextNumber: () => number,
 ): Step<DiskMemory> {
   const { plan, now, results } = observed;
-  // Without persistence, only the record needs the disk, so its writes take the place of test writes.
-  if (!plan.persistent) return observed.hasSaveFailed ? RECORD_UNWRITABLE : NO_VOLUME;
+  if (!plan.persistent) return watchRecordWrites(observed, memory);
   const { pending, health = { latencyMs: 0 }, finishedAt } = memory;
   // The first test write must not delay the writes that start the pod.
   if (finishedAt === undefined) return idle({ ...memory, finishedAt: now }, 'the agent has just started');
@@ -60,7 +61,9 @@ export function decideDiskProbe(
     if (!isDue) return idle(memory, 'no test write is due');
     const number = nextNumber();
     const step = idle({ ...memory, pending: { number, since: now } }, 'testing the disk');
-    return { ...step, orders: [{ do: 'probe-disk', number }], again: STALL_MS };
+    // An earlier pass would end the steady state, in which the replies to routine polls cost no CPU.
+    const again = isAlert(observed, memory) ? STALL_MS : undefined;
+    return { ...step, orders: [{ do: 'probe-disk', number }], again };
   }
   const elapsedMs = now - pending.since;
   const isStalled = elapsedMs >= STALL_MS || undefined;
@@ -75,6 +78,17 @@ export function decideDiskProbe(
   const log = hasFailed && !health.hasFailed ? [event('disk-failed')] : [];
   const isSame = JSON.stringify(next) === JSON.stringify(health);
   return { ...idle({ finishedAt: now, samples, health: isSame ? health : next }, 'the disk was tested'), log };
+}
+
+/** Without persistence, only the record needs the disk, so its writes take the place of test writes. */
+function watchRecordWrites(
+  { now, isSavingRecord, hasSaveFailed }: ObservedState,
+  { savingSince = now }: DiskMemory,
+): Step<DiskMemory> {
+  if (hasSaveFailed) return RECORD_UNWRITABLE;
+  if (!isSavingRecord) return NO_VOLUME;
+  const health = now - savingSince >= STALL_MS ? ({ latencyMs: 0, isStalled: true } as const) : undefined;
+  return { ...idle({ samples: [], savingSince, health }, 'writing the record'), again: STALL_MS };
 }
 
 function isAlert(observed: ObservedState, { samples, health }: DiskMemory): boolean {

@@ -6,6 +6,7 @@ import { decideMember, type MemberInput, memberOf } from '../../election/decide/
 import { decideSlowMaster } from '../../election/decide/slow-master.js';
 import { decideSuspicion } from '../../election/decide/suspicion.js';
 import { decideSwitchover, pausesWrites, triggerOf } from '../../election/decide/switchover.js';
+import { decideTrickle } from '../../election/decide/trickle.js';
 import {
   AWAITS_MASTER,
   awaitsFirstSync,
@@ -82,13 +83,14 @@ function judgeHealth(observed: ObservedState, memory: NextMemory, round: Round):
   memory.disk = round.add('disk', decideDiskProbe(observed, memory.disk, round.nextNumber));
   memory.slowMaster = round.add('slow-master', decideSlowMaster(observed, memory.slowMaster, own));
   memory.suspicion = round.add('suspicion', decideSuspicion(observed, memory.suspicion, own));
+  memory.trickle = round.add('trickle', decideTrickle(observed, memory.trickle, own));
   memory.syncBackoff = round.add('sync-backoff', decideSyncBackoff(observed, memory.syncBackoff, own));
 }
 
-function healthOf({ disk, suspicion, slowMaster }: Memory): MemberInput['health'] {
+function healthOf({ disk, suspicion, trickle, slowMaster }: Memory): MemberInput['health'] {
   return {
     disk: disk.health,
-    suspectedEpoch: suspicion.suspectsMaster && suspicion.epoch,
+    suspectedEpoch: (suspicion.suspectsMaster && suspicion.epoch) ?? (trickle?.suspectsMaster && trickle.epoch),
     hasLeftSlowDisk: slowMaster.askedAt !== undefined || undefined,
   };
 }

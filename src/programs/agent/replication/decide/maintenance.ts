@@ -2,6 +2,7 @@ import { awaitsFirstSync } from '../../engine/decide/start.js';
 import { type AgentEvent, event } from '../../state/events.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from '../../state/observed-state.js';
 import { idle, type Order, type PollNeeds, type Step } from '../../state/orders.js';
+import { recentReports } from '../../state/reports.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
 import { freshView, infoAt, isDetached, runningInfo } from '../../state/views.js';
 
@@ -139,7 +140,17 @@ function maintainMaster(
     saved: saved.seenAsMaster ? saved : { ...saved, seenAsMaster: true },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
-  return { memory, orders, needs: { own: STEADY_POLL_MS, sentinels }, why, log };
+  const own =
+    mark?.epoch !== writableEpoch && isFirstMarkDue(observed, writableEpoch) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
+  return { memory, orders, needs: { own, sentinels }, why, log };
+}
+
+/** Whether the master's replicas are about to connect. Until their files have a mark, a restart makes them incomparable. */
+function isFirstMarkDue(observed: ObservedState, epoch: number | undefined): boolean {
+  const { persistent, minReplicas } = observed.plan;
+  if (!persistent || epoch === undefined) return false;
+  const joined = recentReports(observed).filter(({ term, server }) => term.epoch === epoch && server === 'running');
+  return joined.length >= minReplicas;
 }
 
 /** Whether the nearest Sentinel reports this server as master while another Sentinel still has an older epoch. */

@@ -4,7 +4,7 @@
 import type { AgentReport, ObservedState, ReplicationHints } from '../../state/observed-state.js';
 import { recentReport } from '../../state/reports.js';
 import { runningInfo } from '../../state/views.js';
-import type { LagMemory, ReplicaProgress } from './lag.js';
+import { type LagMemory, quorumReplica, type ReplicaProgress } from './lag.js';
 
 /** A replica acknowledges every second, so a lower lag does not prove that the replica lacks a write. */
 const CERTAIN_LAG_MS = 1500;
@@ -21,10 +21,19 @@ export function replicationHints(
 ): ReplicationHints | undefined {
   if (!own?.term.isWritable) return undefined;
   const { epoch } = own.term;
-  if (own.isLeading && lag.replicas.length > 0) return measuredHints(observed, lag, epoch, isExiting);
+  if (own.isLeading && lag.replicas.length > 0) {
+    const hints = measuredHints(observed, lag, epoch, isExiting);
+    if (!delaysReplies(observed, lag)) return hints;
+    return { epoch, lagging: [], unpromotable: [], ...hints, delaysReplies: true };
+  }
   const master = recentReport(observed, own.term.master);
   const hints = master?.isLeading ? master.replication : (master?.replication ?? own.replication);
   return hints?.epoch === epoch ? hints : undefined;
+}
+
+function delaysReplies({ plan }: ObservedState, lag: LagMemory): boolean {
+  const replica = plan.holdsReplies ? quorumReplica(lag, plan) : undefined;
+  return replica?.isSlow === true && replica.lagMs >= plan.maxLag / 2;
 }
 
 function measuredHints(
