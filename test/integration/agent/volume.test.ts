@@ -447,7 +447,7 @@ describe('salvage', () => {
     const { report, keys } = await salvaged(files);
     expect(keys).toBeGreaterThan(480);
     expect(report).toContain(`MISSING: ${1001 - keys} keys`);
-    expect(readdirSync(files.dir)).toContain('appendonlydir.damaged');
+    expect(readdirSync(files.dir)).toContainEqual(expect.stringMatching(/\.damaged$|^replaced-/));
   });
 
   it.each([

@@ -66,7 +66,7 @@ export class Passwords {
     const stored = readText(path);
     if (stored) return new Passwords(path, parse(stored));
     if (secret.value === undefined) return undefined;
-    // The `promote` subcommand can get here at the same time. The first process wins.
+    // A subcommand can get here at the same time. The first process wins.
     createFile(path, format([secret.value]));
     return new Passwords(path, parse(readText(path) ?? format([secret.value])));
   }

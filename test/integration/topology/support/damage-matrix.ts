@@ -143,7 +143,11 @@ function countCorrect(values: Reply): number {
 }
 
 function filesIn(volume: string): Map<string, string> {
-  const paths = readdirSync(volume, { recursive: true, encoding: 'utf8' }).map((name) => join(volume, name));
+  // The disk probe is never read, and held files are hard links to the data files.
+  const names = readdirSync(volume, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => !/disk-probe|held/.test(name),
+  );
+  const paths = names.map((name) => join(volume, name));
   const files = paths.filter((path) => statSync(path).isFile() && statSync(path).size > 0);
   return new Map(files.map((path) => [relative(volume, path).replace(/\.\d+\./, '.N.'), path]));
 }

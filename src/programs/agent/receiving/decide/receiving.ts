@@ -113,7 +113,7 @@ function decidePromotion(observed: ReceivingState, record: IncarnationRecord): S
 }
 
 /**
- * Handles an operator's `promote` during a data import: the topology becomes writable with the data that it has. The
+ * Handles `recover --writable` during a data import: the topology becomes writable with the data that it has. The
  * request is refused while the importing process is connected, because the source may still accept writes.
  */
 function decideManualPromotion(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
