@@ -40,8 +40,8 @@ export function canDropPackets(): boolean {
 }
 
 /** Returns the names of the containers in each server pod. */
-export function containersOf({ endpoints }: Rehearsal): ContainerName[] {
-  return CONTAINERS.filter((name) => name !== 'gateway' || endpoints.frontPort !== undefined);
+export function containersOf(rehearsal: Rehearsal): ContainerName[] {
+  return CONTAINERS.filter((name) => rehearsal.servers.every((pod) => rehearsal.hasContainer(pod, name)));
 }
 
 /**

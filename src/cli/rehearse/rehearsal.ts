@@ -268,6 +268,10 @@ export class Rehearsal {
     signalAll(this.container(pod, 'agent').processes, signal);
   }
 
+  hasContainer(pod: string, name: string): boolean {
+    return this.pod(pod).containers.some(({ plan }) => plan.title === `${pod}/${name}`);
+  }
+
   container(pod: string, name: string): LocalContainer {
     return this.pod(pod).container(name);
   }

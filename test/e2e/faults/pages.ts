@@ -1,5 +1,5 @@
 import { type ClientOutcome, clientTable } from '../clients/record.js';
-import { type Figure, markdownTable, median, tableOf } from '../cluster/support/figures.js';
+import { type Figure, markdownTable, tableOf } from '../cluster/support/figures.js';
 import type { Outcome } from './outcome.js';
 import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
@@ -42,9 +42,8 @@ export function pagesOf(
   read: (page: string) => string,
 ): ReadonlyMap<string, string> {
   const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
-  const readme = filled(read('README.md'), 'faults', evidenceSentence(outcomes));
   return new Map([
-    ['README.md', filled(readme, 'times', outageTable(outcomes))],
+    ['README.md', filled(read('README.md'), 'faults', evidenceSentence(outcomes))],
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
     [INDEX, filled(read(INDEX), 'faults', overview(outcomes))],
     [BENCHMARKS, filled(read(BENCHMARKS), 'cluster', tableOf(figures))],
@@ -52,40 +51,17 @@ export function pagesOf(
   ]);
 }
 
-/** The rows of the README's table, by the name of the fault in the catalogue. */
-const README_FAULTS: Readonly<Record<string, string>> = {
-  'pod of the master deleted': "The master's pod is deleted",
-  'rolling restart': 'Rolling restart',
-  'master killed': 'The master crashes',
-  'master hangs': 'The master hangs',
-  'node of the master crashes': "The master's node is lost",
-};
-
-/** Returns the README's table of write outages, which combines the trials of both engines. */
-function outageTable(outcomes: readonly Outcome[]): string {
-  const profiles = ['default', 'strict', 'durable'];
-  const outages = (fault: string, profile: string) =>
-    outcomes
-      .filter((trial) => trial.fault === fault && trial.topology.profile === profile)
-      .map(({ writeOutage }) => writeOutage);
-  const rows = Object.entries(README_FAULTS).map(([fault, label]) => [
-    label,
-    ...profiles.map((profile) => outageCell(outages(fault, profile))),
-  ]);
-  return markdownTable(['Write outage', ...profiles.map((profile) => `\`${profile}\``)], rows).join('\n');
-}
-
-function outageCell(outages: readonly number[]): string {
-  if (outages.length === 0) return 'not measured';
-  const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
-  const spread = outages.length === 1 ? 'one trial' : `worst of ${outages.length}: ${seconds(Math.max(...outages))}`;
-  return `**${seconds(median(outages))}**<br>${spread}`;
-}
-
+/** Returns the README's summary. It starts with the acknowledged writes, because most applications never send `WAIT`. */
 function evidenceSentence(outcomes: readonly Outcome[]): string {
-  const lost = grouped(sumOf(outcomes, ({ lostConfirmed }) => lostConfirmed));
-  const confirmed = grouped(sumOf(outcomes, ({ confirmed }) => confirmed));
-  return `In [${outcomes.length} recorded fault trials](${INDEX}) on Kubernetes, **${lost} of ${confirmed} writes that a replica had confirmed were lost**.`;
+  const count = (runs: readonly Outcome[], field: 'lost' | 'acknowledged' | 'lostConfirmed' | 'confirmed') =>
+    grouped(sumOf(runs, (run) => run[field]));
+  const losses = [...groups(outcomes, ({ topology }) => topology.profile)].map(
+    ([profile, runs]) => `\`${profile}\` lost ${count(runs, 'lost')} of ${count(runs, 'acknowledged')}`,
+  );
+  return [
+    `In [${outcomes.length} fault trials](${INDEX}) on Kubernetes, **${new Intl.ListFormat('en').format(losses)} acknowledged writes**.`,
+    `Of the ${count(outcomes, 'confirmed')} writes that a replica had confirmed, ${count(outcomes, 'lostConfirmed')} were lost.`,
+  ].join(' ');
 }
 
 const HEAD = [

@@ -26,14 +26,3 @@ it.each(['redis.conf', 'sentinel.conf'])("the README quotes lines of its example
   const lines = objects.flatMap(({ data }: PlainObject) => data?.[file]?.split('\n') ?? []);
   expect(lines).toEqual(expect.arrayContaining(block(file).trimEnd().split('\n')));
 });
-
-it('the README quotes the throughput in docs/durable.md', () => {
-  const rates = ['default', 'strict', 'durable'].map((profile) =>
-    new RegExp(`\`${profile}\` \\| (?<SET>[\\d,]+) \\S+ \\| (?<GET>[\\d,]+)`).exec(read('docs/durable.md')),
-  );
-  for (const command of ['SET', 'GET']) {
-    expect(read('README.md')).toContain(
-      `| \`${command}\` | ${rates.map((rate) => rate?.groups?.[command]).join(' | ')} |`,
-    );
-  }
-});

@@ -242,7 +242,7 @@ describe('the report', () => {
 
 describe('the report pages', () => {
   const marked = (part: string) => `<!-- ${part}:begin -->\n<!-- ${part}:end -->\n`;
-  const read = () => marked('times') + marked('faults') + marked('cluster') + marked('clients');
+  const read = () => marked('faults') + marked('cluster') + marked('clients');
   const pages = pagesOf(
     {
       outcomes: [
@@ -276,14 +276,14 @@ describe('the report pages', () => {
 
   const readmeOf = (...outcomes: Outcome[]) => pagesOf({ outcomes, figures: [], clients: [] }, read).get('README.md');
 
-  it('show the median and the worst write outage in the README', () => {
-    const readme = readmeOf(...[200, 9000, 400].map((writeOutage) => outcome({ writeOutage })));
-    expect(readme).toMatch(/\| The master crashes +\| not measured +\| \*\*0\.40 s\*\*<br>worst of 3: 9\.00 s/);
+  it("show each profile's lost acknowledged writes in the README", () => {
+    const readme = readmeOf(...[0, 30].map((lost) => outcome({ lost, acknowledged: 1000 })));
+    expect(readme).toContain('`strict` lost 30 of 2,000 acknowledged writes');
   });
 
   it('count the writes that a failed trial lost in the README', () => {
     const readme = readmeOf(outcome(), outcome({ lostConfirmed: 7, broken: ['7 confirmed writes lost'] }));
-    expect(readme).toContain('**7 of 1,300 writes');
+    expect(readme).toContain('1,300 writes that a replica had confirmed, 7 were lost');
   });
 
   it('are linked from an overview row for each table', () => {

@@ -1,0 +1,43 @@
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../src/cli/shared/kubernetes.js';
+import { synthesizeWith } from '../../test/support/checkout.js';
+import { testedCommit } from '../../test/support/commit.js';
+import { withoutAgent } from './plain.js';
+
+/** A topology in the comparison. */
+export interface System {
+  /** A profile's name, alone or after `plain` or `baseline`. */
+  readonly name: string;
+  readonly commit: string;
+  readonly objects: readonly KubeObject[];
+}
+
+/** Returns each profile and its rival: the same profile in the checkout `baseline`, or else plain Sentinel. */
+export function systemsOf(profiles: readonly string[], memory: string, baseline?: string): System[] {
+  const systems = new Map<string, System>();
+  const add = (name: string, checkout: string, profile: string, convert = (objects: KubeObject[]) => objects) =>
+    systems.set(name, {
+      name,
+      commit: testedCommit(checkout),
+      objects: convert(synthesizeWith(checkout, { profile, memory })),
+    });
+  for (const profile of profiles) {
+    // The servers of durable have the settings of strict.
+    const settings = profile === 'durable' ? 'strict' : profile;
+    if (baseline) add(`baseline ${profile}`, baseline, profile);
+    else add(`plain ${settings}`, '.', settings, withoutAgent);
+    add(profile, '.', profile);
+  }
+  return [...systems.values()];
+}
+
+/** Waits until a system is healthy, and returns its master. It polls slowly, to spare the CPU for the other systems. */
+export async function untilHealthy(rehearsal: Rehearsal): Promise<string> {
+  let problems: string[] = [];
+  const isHealthy = async () => {
+    problems = await rehearsal.view.problems();
+    return problems.length === 0;
+  };
+  await rehearsal.until(isHealthy, () => problems.join('; '), { everyMs: 500 });
+  return rehearsal.healthy();
+}
