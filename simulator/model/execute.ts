@@ -15,7 +15,7 @@ const NO_SUCH_EPOCH = -1;
 
 /**
  * Executes an action (`order`) that the agent has decided on. This is the simulated counterpart of the real agent's
- * `act/` modules. If the action has a `number`, its result is recorded under that number.
+ * `Executor`. If the action has a `number`, its result is recorded under that number.
  */
 export function execute(agent: AgentProcess, order: HostOrder): void {
   const { pod, world } = agent;

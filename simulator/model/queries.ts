@@ -11,7 +11,7 @@ import type { Sentinel } from './sentinel.js';
 import { publish, type SimulatedServer } from './server.js';
 import { infoOf } from './server-commands.js';
 
-/** The timeout of the agent's `WAIT`. It matches the real agent (src/programs/agent/engine/transport.ts). */
+/** The timeout of the agent's `WAIT`. It matches the real agent (engine/server-connections.ts). */
 const WAIT_TIMEOUT_MS = 100;
 const CONFIRM_BYTES = 60;
 

@@ -32,7 +32,7 @@ export interface ScenarioRunProps {
 export type ScheduleProps = SettingOptions & Pick<ScenarioRunProps, 'seed' | 'acts' | 'listener'>;
 
 /** How long before the first fault the clients start writing at the full rate, in milliseconds. */
-export const FULL_RATE_LEAD_MS = 1000;
+const FULL_RATE_LEAD_MS = 1000;
 /** How long before a fault its `prepare` step runs, in milliseconds. */
 const PREPARE_LEAD_MS = 2000;
 
@@ -136,7 +136,7 @@ const WRITERS = 4;
  * Returns the simulation parameters for a topology and a write load. The seed determines the network, disk and process
  * timings, within the normal range of a small cluster.
  */
-export function settingOf(shape: Shape, seed: number, load: Load): Setting {
+function settingOf(shape: Shape, seed: number, load: Load): Setting {
   const random = new Random(seed, 'conditions');
   const { servers, separateSentinels } = shape;
   return {
@@ -201,7 +201,7 @@ const STABLE_FOR_MS = 1000;
  */
 const MAX_DURATION_MS = 120_000;
 
-export function injectionTime(seed: number): number {
+function injectionTime(seed: number): number {
   return EARLIEST_FAULT_MS + Math.round(new Random(seed, 'moment').between(0, FAULT_JITTER_MS));
 }
 

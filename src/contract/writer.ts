@@ -8,7 +8,7 @@
  * 1. The agents keep the record on their volumes, copy the newest one from each other, and enforce it. A topology with
  *    any other role consists only of replicas. The mover and the bridge only request changes.
  * 2. The record belongs to the topology, not to its data or its file. No restore, password or manifest changes it back.
- * 3. The term never decreases, and rises each time the writes move. A side becomes active only after the other side has
+ * 3. The writer term never decreases, and rises each time the writes move. A side becomes active only after the other side has
  *    become read-only, or because a user forces it.
  * 4. If two sides are active, `outranks` chooses the same winner on both, and needs no password. The loser is fenced,
  *    and keeps its data.
@@ -39,7 +39,7 @@ export interface Migration {
 export interface RecordedMigration extends Migration {
   /** The ID of the topology's data set at the first cutover. It names the mover's ACL users. */
   readonly id: string;
-  /** The term before the first cutover. */
+  /** The writer term before the first cutover. */
   readonly startTerm: number;
   /** The replication ID that the external Redis had when a cutover last started from there. */
   readonly origin?: string;
@@ -50,9 +50,12 @@ export interface WriterRecord {
   /** A counter that increases with each change. 0 means that there is no record yet. */
   readonly version: number;
   readonly role: WriterRole;
-  /** A counter that increases each time the writes move from one side to the other, and never decreases. */
+  /**
+   * The writer term: a counter that increases each time the writes move from one side to the other, and never decreases.
+   * It is unrelated to the `Term` of an election. The field's name is part of the stored and signed formats.
+   */
   readonly term: number;
-  /** The ID that two sites share. The terms of two sites are comparable only if the sites have the same ID. */
+  /** The ID that two sites share. The writer terms of two sites are comparable only if the sites have the same ID. */
   readonly pair?: string;
   /** The migration, if the other side is an external Redis. */
   readonly migration?: RecordedMigration;
@@ -81,8 +84,9 @@ export interface WriterClaim {
 }
 
 /**
- * Returns a positive number if `one` is the newer record of a topology. The term comes first, because a head that was cut
- * off may have stored versions that no other agent has seen. Those versions must not undo a later promotion.
+ * Returns a positive number if `one` is the newer record of a topology. The writer term comes first, because a head
+ * that was cut off may have stored versions that no other agent has seen. Those versions must not undo a later
+ * promotion.
  */
 export function compareWriters(one: WriterRecord, other: WriterRecord): number {
   const isActive = ({ role }: WriterRecord) => Number(role === 'active');
@@ -103,14 +107,14 @@ export function newestWriter(
   return records.find((record) => records.every((other) => compareWriters(record, other) >= 0));
 }
 
-/** Whether `next` may replace `stored`. It may not if it was derived from another version, or lowers the term. */
+/** Whether `next` may replace `stored`. It may not if it was derived from another version, or lowers the writer term. */
 export function isSuccessor(next: WriterRecord, stored: WriterRecord | undefined): boolean {
   return next.version === (stored?.version ?? 0) + 1 && next.term >= (stored?.term ?? 0);
 }
 
 /**
  * Returns the record of a topology that becomes writable by a cutover, by a restore or by hand. The restore of an active
- * topology moves no writes, so it keeps the term, and never outranks a forced promotion of the other site.
+ * topology moves no writes, so it keeps the writer term, and never outranks a forced promotion of the other site.
  */
 export function promoted(record: WriterRecord): WriterRecord {
   const { version, role, term, pair, migration } = record;
@@ -142,7 +146,7 @@ export function newPair(incarnation: string, now: number): string {
 }
 
 /**
- * Whether `site` keeps accepting writes if both sites are active. Within a pair, the higher term wins, and then the
+ * Whether `site` keeps accepting writes if both sites are active. Within a pair, the higher writer term wins, and then the
  * higher ID.
  *
  * If the pairs differ, one site has lost its record, so the terms prove nothing. A site that is empty, or is still

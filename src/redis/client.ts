@@ -1,10 +1,8 @@
-import { ask, Connection } from './connection.js';
+import { ask, type Connection } from './connection.js';
 import type { Argument } from './encode.js';
 import { type Endpoint, formatAddress } from './endpoint.js';
 import { type Info, infoIn, parseInfo } from './info.js';
 import { describe, type Failure, type Outcome, type Reply } from './outcome.js';
-
-
 
 /** The error of a command that was not sent, got no reply, or got an error reply. */
 export class CommandFailed extends Error {
@@ -61,7 +59,6 @@ export class RedisClient {
     return new Error(`${command.slice(0, 2).join(' ')} failed on ${this.address}: ${describe(failure)}.`);
   }
 }
-
 
 const QUERY_TIMEOUT_MS = 10_000;
 

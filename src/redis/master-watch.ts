@@ -2,8 +2,6 @@ import { EventEmitter } from 'node:events';
 import { Connection } from './connection.js';
 import { type Discovery, reportedAddress, type SentinelSender } from './sentinel.js';
 
-
-
 const RESUBSCRIBE_DELAY_MS = 200;
 /**
  * The interval and timeout of the pings on each Sentinel subscription. Pings are needed because a node that dies does

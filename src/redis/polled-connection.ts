@@ -1,9 +1,7 @@
-import { Connection } from './connection.js';
-import { type Endpoint } from './endpoint.js';
-import { describe } from './outcome.js';
 import { CommandFailed } from './client.js';
-
-
+import { Connection } from './connection.js';
+import type { Endpoint } from './endpoint.js';
+import { describe } from './outcome.js';
 
 /** A connection for frequent requests. It is opened on demand, and again after any failure. */
 export class PolledConnection {

@@ -1,11 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Connection } from './connection.js';
 import type { Endpoint } from './endpoint.js';
+import type { MasterWatch } from './master-watch.js';
 import { describe, type Failure, type Outcome } from './outcome.js';
 import { type Discovery, findMaster } from './sentinel.js';
-import { MasterWatch } from './master-watch.js';
-
-
 
 /**
  * An event that is passed to `onEvent`, together with a `detail` text.

@@ -42,6 +42,42 @@ function orderRules(parent, subfolders) {
   }));
 }
 
+const AGENT = '^src/programs/agent/';
+/** The agent's subjects. They may use each other, as long as no files form a cycle. */
+const SUBJECTS =
+  '(clients|config|credentials|election|engine|fencing|health|peers|receiving|replication|report|sentinel|storage|tls)';
+
+const agentRules = [
+  ...orderRules('programs/agent', [
+    'common',
+    'protocol',
+    `(state|${SUBJECTS})`,
+    'loop/(decide/agent|executor)',
+    'agent',
+    'http',
+    'commands',
+    'main',
+  ]),
+  {
+    name: 'state-before-subjects',
+    comment: "All subjects share state/. Only its two memory files, which combine the subjects' memories, import them.",
+    from: { path: `${AGENT}state/`, pathNot: '/(saved-)?memory\\.ts$' },
+    to: { path: AGENT, pathNot: `${AGENT}(state|protocol)/` },
+  },
+  {
+    name: 'storage-stands-alone',
+    comment: 'The code that changes data files must not depend on servers or elections. Pass it what it needs.',
+    from: { path: `${AGENT}storage/` },
+    to: { path: `${AGENT}${SUBJECTS}/`, pathNot: `${AGENT}(storage/|config/|peers/member-names)` },
+  },
+  {
+    name: 'only-storage-changes-volumes',
+    comment: 'Move code that writes or deletes files on the data volume to storage/.',
+    from: { path: '^src/', pathNot: `${AGENT}storage/` },
+    to: { path: `${AGENT}storage/file-system\\.ts$` },
+  },
+];
+
 const rules = [
   ...layerRules,
   {
@@ -73,7 +109,7 @@ const rules = [
     'verification',
     'topology',
   ]),
-  ...orderRules('programs/agent', ['common', 'protocol', 'agent-context', 'agent', 'http', 'commands', 'main']),
+  ...agentRules,
   {
     name: 'no-cycles',
     comment: 'Move what both files need, including types, to a third file.',
@@ -94,13 +130,13 @@ const rules = [
   },
   {
     name: 'protocol-stands-alone',
-    comment: 'The safety rules must be readable by themselves. Keep detection, repairs and credentials in decide/.',
+    comment: 'The safety rules must be readable by themselves. Keep detection and repairs in their subjects.',
     from: { path: PROTOCOL },
     to: { pathNot: [PROTOCOL, '^src/contract/'] },
   },
   {
     name: 'drive-has-no-io',
-    comment: 'The driver also runs in the simulator and in a browser. Do I/O through its Host or Wire.',
+    comment: 'The driver also runs in the simulator and in a browser. Do I/O through its DriverHost or Transport.',
     from: { path: DRIVE },
     to: { pathNot: '^src/', reachable: true },
   },

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Labels, objectNames } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
-import type { MoverPod } from '../shared/mover-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { gitOpsToolOf } from '../shared/kubernetes.js';
+import type { MoverPod } from '../shared/mover-pod.js';
 import {
   type Service,
   SWITCH_ANNOTATION,

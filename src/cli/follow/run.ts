@@ -1,9 +1,9 @@
 import { describeReplacement } from '../../contract/replacement.js';
 import type { followCommand } from '../commands/recovery.js';
 import { summarizeSite } from '../promote/run.js';
+import { BridgePod } from '../shared/bridge-pod.js';
 import type { OptionsOf } from '../shared/command.js';
 import { confirm, requireConfirmable } from '../shared/confirm.js';
-import { BridgePod } from '../shared/bridge-pod.js';
 import { progressTo } from '../shared/feeder-pod.js';
 import { targetOf } from '../shared/target.js';
 import { withSteps } from '../shared/terminal.js';

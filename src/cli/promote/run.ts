@@ -52,7 +52,7 @@ async function promoteByForce(
   const [status, survey] = await Promise.all([bridge.status(), surveyVolumes(target)]);
   const promote = () => bridge.send({ command: 'force-promote' }, progressTo(report));
   if (status.site?.record.role === 'active') {
-    report(`${site} is already active, so its term (promotion counter) is not raised.`);
+    report(`${site} is already active, so its writer term is not raised.`);
     return promote();
   }
   const best = announceBest(survey, report);

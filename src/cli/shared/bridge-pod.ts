@@ -1,10 +1,8 @@
 import { checkVersion } from '../../contract/log.js';
 import { type BridgeCommand, type BridgeEvent, type BridgeStatus, SITE_STATUS_VERSION } from '../../contract/site.js';
 import { contextOf } from './confirm.js';
-import type { Kubectl, RunOptions } from './kubectl.js';
 import { FeederPod } from './feeder-pod.js';
-
-
+import type { Kubectl, RunOptions } from './kubectl.js';
 
 /** A client for the bridge, the pod that connects a topology to its disaster recovery peer (`standbyOf`). */
 export interface SiteBridge {

@@ -1,11 +1,9 @@
 import { type LogEvent, parseLogLine } from '../../contract/log.js';
 import { objectNames } from '../../contract/names.js';
 import { BRIDGE_PROGRAM, MOVER_PROGRAM } from '../../contract/paths.js';
-import { type BridgeEvent } from '../../contract/site.js';
+import type { BridgeEvent } from '../../contract/site.js';
 import type { Kubectl, RunOptions } from './kubectl.js';
-import { type Workload } from './kubernetes.js';
-
-
+import type { Workload } from './kubernetes.js';
 
 const PROGRAMS = { mover: MOVER_PROGRAM, bridge: BRIDGE_PROGRAM };
 
@@ -48,7 +46,6 @@ export class FeederPod {
     if (code !== 0) throw new Error(failure ?? `The connection to the ${component} was lost. ${stderr.trim()}`.trim());
   }
 }
-
 
 export function progressTo(report: (line: string) => void): (event: BridgeEvent) => void {
   return ({ event, message }) => {

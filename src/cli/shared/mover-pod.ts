@@ -1,9 +1,7 @@
 import type { MigrationSide, MoverCommand, MoverEvent } from '../../contract/mover.js';
+import { FeederPod } from './feeder-pod.js';
 import type { Kubectl } from './kubectl.js';
 import { containersOf, variableOf, type Workload } from './kubernetes.js';
-import { FeederPod } from './feeder-pod.js';
-
-
 
 /** Sends commands with `kubectl exec` to the mover, the pod that copies a topology's data during a migration. */
 export class MoverPod {

@@ -10,8 +10,6 @@ import { addObject, addServiceAccount, addWorkload, metadata, type PartProps } f
 import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 
-
-
 const PROGRAM_FILE = 'create-secret.cjs';
 /** The directory in which Kubernetes mounts the ServiceAccount token. */
 const ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount';

@@ -2,14 +2,12 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { withoutPruning } from '../../contract/gitops.js';
 import { objectNames } from '../../contract/names.js';
-import { type ContainerResources } from '../kube/container.js';
+import type { ContainerResources } from '../kube/container.js';
 import { KubeSecret } from '../kube/k8s.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { SecretKey, Secrets } from '../kube/pod-set.js';
 import { type Auth, type AuthSource, type ListedUser, VERIFICATION_USER } from './auth.js';
 import { GeneratedSecret } from './generated-secret.js';
-
-
 
 export interface PasswordProps extends PartProps {
   readonly auth: Auth;

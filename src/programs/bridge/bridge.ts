@@ -21,8 +21,8 @@ import { type LagMemory, withPosition, withSample } from './decide/lag.js';
 import { decideRequest, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
 import { LocalSite, type ObservedSite, replicatedPosition } from './local-site.js';
-import { PeerServer } from './peer-server.js';
 import { PeerSite } from './peer.js';
+import { PeerServer } from './peer-server.js';
 import { Replication, type ReplicationOptions } from './replication.js';
 
 export interface BridgeOptions extends ReplicationOptions {

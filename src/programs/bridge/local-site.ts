@@ -9,9 +9,9 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import { compareWriters, type WriterRecord } from '../../contract/writer.js';
-import { PolledConnection } from '../../redis/polled-connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { type Info, infoIn, keyCounts, positionIn, totalKeys } from '../../redis/info.js';
+import { PolledConnection } from '../../redis/polled-connection.js';
 import { within } from '../../redis/timer.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
@@ -89,7 +89,7 @@ export class LocalSite {
   }
 
   /**
-   * Sends the site's new role and term (promotion counter) to one agent, from which the other agents copy them. The
+   * Sends the site's new role and writer term to one agent, from which the other agents copy them. The
    * agent refuses the change if the site has changed since it was polled.
    */
   async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
@@ -208,7 +208,7 @@ export function summarize(
 }
 
 /**
- * Returns the site's role and term (promotion counter) as stored by an agent. Until the bridge has stored them, the
+ * Returns the site's role and writer term as stored by an agent. Until the bridge has stored them, the
  * role is derived from the topology's phase: `standby` while it is receiving data, and `active` otherwise.
  */
 function recordOf({ writer, phase }: IncarnationStatus): WriterRecord {

@@ -1,14 +1,12 @@
 import { CLAIM_COMMAND, claimOf, SITE_COMMAND, type SiteStatus } from '../../contract/site.js';
 import { canResume, type Info, includesHistory, type ReplicationPosition } from '../../redis/info.js';
 import { FeedServer, type FeedServerOptions } from '../replication/feed-server.js';
-import { type ReplicaLink } from '../replication/replica-link.js';
+import type { ReplicaLink } from '../replication/replica-link.js';
 import { SourceLink } from '../replication/source-link.js';
 import { StreamMirror } from '../replication/stream-mirror.js';
 import { retry } from '../runtime/retry.js';
 import { Task } from '../runtime/task.js';
 import type { LocalSite } from './local-site.js';
-
-
 
 /**
  * How long to wait for this site's replicas to reconnect to their master after a failover, so that one of them can give

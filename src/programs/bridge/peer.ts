@@ -2,11 +2,9 @@ import { checkVersion } from '../../contract/log.js';
 import { CLAIM_COMMAND, SITE_COMMAND, SITE_STATUS_VERSION, type SiteStatus } from '../../contract/site.js';
 import type { WriterClaim } from '../../contract/writer.js';
 import { CommandFailed } from '../../redis/client.js';
-import { PolledConnection } from '../../redis/polled-connection.js';
 import { ask } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-
-
+import { PolledConnection } from '../../redis/polled-connection.js';
 
 /**
  * The timeout for a status request to the other site's bridge. That bridge needs an extra second to reply if one of its
@@ -19,7 +17,7 @@ const PEER_LOST_MS = 30_000;
 /** Polls the bridge of the other site, and keeps the last result. */
 export class PeerSite {
   status?: SiteStatus;
-  /** The other site's role and term, if that site refuses this site's password. */
+  /** The other site's role and writer term, if that site refuses this site's password. */
   claim?: WriterClaim;
   isLoginRefused = false;
   /** Why `status` is undefined. */

@@ -10,7 +10,7 @@ import type { Checkpoint } from './decide/sync-plan.js';
  */
 export const MARKER_KEY = `${RESERVED_PREFIX}mover:checkpoint`;
 
-/** The values that are signed together with a checkpoint, so that it is valid for only one migration and term. */
+/** The values that are signed together with a checkpoint, so that it is valid for only one migration and writer term. */
 export interface MarkerScope extends RecordedMigration {
   readonly term: number;
 }
@@ -32,7 +32,7 @@ export class Marker {
     return `copying ${this.scope.id}`;
   }
 
-  /** Whether this migration has written the value, even if with an earlier password or in an earlier term. */
+  /** Whether this migration has written the value, even if with an earlier password or in an earlier writer term. */
   isOwn(value: unknown): boolean {
     return value === this.incomplete || String(value).includes(`{"id":"${this.scope.id}",`);
   }
@@ -45,7 +45,7 @@ export class Marker {
 
   /**
    * Returns the checkpoint in a value of `MARKER_KEY`, or undefined if the value was not signed for this migration and
-   * term.
+   * writer term.
    */
   decode(value: unknown): Checkpoint | undefined {
     if (typeof value !== 'string') return undefined;

@@ -185,7 +185,7 @@ export class Mover {
    */
   private async recover(): Promise<Roles> {
     const ownership = await this.store.read();
-    if (!isSameTerm(ownership, this.roles)) this.roles = undefined;
+    if (!isSameWriterTerm(ownership, this.roles)) this.roles = undefined;
     if (ownership.kind === 'independent') throw new Independent();
     if (ownership.kind === 'unknown') throw new Error(ownership.reason);
     const roles = new Roles(this.options, ownership);
@@ -217,7 +217,7 @@ export class Mover {
   private async monitor({ roles }: Attempt, session: SyncSession): Promise<void> {
     const ownership = await this.store.read();
     if (ownership.kind === 'unknown') return;
-    if (ownership.kind === 'independent' || !isSameTerm(ownership, roles)) throw new Restart();
+    if (ownership.kind === 'independent' || !isSameWriterTerm(ownership, roles)) throw new Restart();
     if (ownership.head !== undefined && ownership.head !== this.head.topology.headOrdinal) throw new Restart();
     // A replica that was unreachable when its write permissions were restored can become the master later.
     await this.openWriter(new Roles(this.options, ownership)).catch(() => {});
@@ -260,7 +260,7 @@ export class Mover {
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.store.read();
     const lacksHead = ownership.kind === 'known' && ownership.isReceiving && ownership.head === undefined;
-    if (ownership.kind !== 'known' || lacksHead || !isSameTerm(ownership, before))
+    if (ownership.kind !== 'known' || lacksHead || !isSameWriterTerm(ownership, before))
       throw new Error("The topology's agents are not ready for a cutover. Try again.");
     return new Roles(this.options, ownership);
   }
@@ -334,7 +334,7 @@ export class Mover {
 /**
  * Whether `roles` is still valid: the topology has not been recreated, and no cutover has started or finished since.
  */
-function isSameTerm(ownership: Ownership, roles: Roles | undefined): boolean {
+function isSameWriterTerm(ownership: Ownership, roles: Roles | undefined): boolean {
   if (ownership.kind !== 'known' || ownership.record.isPending || !roles) return false;
   return ownership.id === roles.ownership.id && ownership.record.term === roles.ownership.record.term;
 }

@@ -6,8 +6,6 @@ import { limitConnections } from '../runtime/connection-limit.js';
 import { CommandFramer, type Frame } from './framer.js';
 import { ReplicaLink } from './replica-link.js';
 
-
-
 export interface FeedServerOptions {
   /** The TCP port, or 0 for any free port. */
   readonly port: number;

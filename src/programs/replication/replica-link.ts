@@ -1,11 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { encodeCommands } from '../../redis/encode.js';
 import type { ReplicationPosition } from '../../redis/info.js';
 import { END_MARK_BYTES } from './rdb/format.js';
 import type { Chunks } from './rdb/reader.js';
-
-
 
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 

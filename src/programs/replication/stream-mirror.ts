@@ -1,6 +1,6 @@
 import type { Task } from '../runtime/task.js';
-import type { ReplicaLink } from './replica-link.js';
 import { CommandFramer } from './framer.js';
+import type { ReplicaLink } from './replica-link.js';
 import type { SourceLink } from './source-link.js';
 import { silencePublish } from './translate-command.js';
 

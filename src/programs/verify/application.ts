@@ -8,8 +8,6 @@ import { type CommandTarget, NoReply, noReplyMessage, ReplyError } from './conne
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
-
-
 export function masterOptions(settings: ProgramSettings): RedisOptions {
   const { sentinels, fronts = sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
@@ -86,7 +84,6 @@ export class ApplicationConnection implements CommandTarget {
     return new NoReply(`${this.address}: ${text}`);
   }
 }
-
 
 export function isIoredisReplyError(error: unknown): error is Error {
   return error instanceof RedisReplyError;

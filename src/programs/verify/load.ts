@@ -5,10 +5,10 @@ import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { type Discovery, findMaster } from '../../redis/sentinel.js';
 import { retry } from '../runtime/retry.js';
 import { isIoredisReplyError } from './application.js';
-import { ReconnectingApplicationConnection } from './reconnecting-application.js';
 import type { TestKeys } from './check.js';
 import { messageOf } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
+import { ReconnectingApplicationConnection } from './reconnecting-application.js';
 
 export interface DrillAck {
   readonly key: string;

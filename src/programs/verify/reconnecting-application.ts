@@ -1,9 +1,7 @@
 import { Redis } from 'ioredis';
+import { masterOptions } from './application.js';
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { masterOptions } from './application.js';
-
-
 
 const RECONNECT_DELAY_MS = 50;
 

@@ -1,8 +1,8 @@
 import type { RehearsalEndpoints } from '../../../src/cli/rehearse/endpoints.js';
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
 import { RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
-import { describe } from '../../../src/redis/outcome.js';
 import { MasterWatch } from '../../../src/redis/master-watch.js';
+import { describe } from '../../../src/redis/outcome.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { WorkloadClient } from '../durability/workload.js';
 

@@ -4,8 +4,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/load.js';
 import { readHeartbeats, writeHeartbeat } from '../../../src/programs/bridge/local-site.js';
-import { PolledConnection } from '../../../src/redis/polled-connection.js';
 import { encodeCommands } from '../../../src/redis/encode.js';
+import { PolledConnection } from '../../../src/redis/polled-connection.js';
 import { differences } from '../../support/compare-servers.js';
 import {
   backupOf,

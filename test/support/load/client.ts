@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
-import { type MasterWatch } from '../../../src/redis/master-watch.js';
+import type { MasterWatch } from '../../../src/redis/master-watch.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { Discovery } from '../../../src/redis/sentinel.js';
 

@@ -1,7 +1,7 @@
 import { createWriteStream, existsSync, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { MasterWatch } from '../../../src/redis/master-watch.js';
-import { type ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { Files } from './background.js';
 import {
   type Access,

@@ -257,8 +257,8 @@ export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
     }),
     graph({ title: 'Other site reachable', ...over('peer_reachable', 'reachable') }),
     graph({
-      title: 'Term',
-      description: 'The term is a counter that rises each time a site is promoted.',
+      title: 'Writer term',
+      description: 'The writer term is a counter that rises each time a site is promoted.',
       ...over('term', 'term'),
     }),
   ];

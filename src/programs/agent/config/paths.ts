@@ -22,7 +22,7 @@ export function snapshotFlagPath(dataDir: string): string {
   return join(dataDir, 'redis.snapshots');
 }
 
-/** The path of the file that records whether the last stop has saved a snapshot (see storage/data-files.ts). */
+/** The path of the file that records whether the last stop has saved a snapshot (see storage/restart-note.ts). */
 export function restartNotePath(dataDir: string): string {
   return join(dataDir, 'redis.restart');
 }

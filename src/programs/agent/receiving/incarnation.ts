@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
 import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../../contract/receiving.js';
 import { agentRequest, sendRequest } from '../../runtime/http.js';
 import type { AgentContext } from '../agent-context.js';
 import { readText } from '../common/files.js';
 import type { ActivePasswords } from '../config/config-files.js';
-import { errorEvent, event } from '../state/events.js';
+import { errorEvent } from '../state/events.js';
 import type { MemberAddress } from '../state/observed-state.js';
-import { formatChecked, readStateFile, repairStateFile, writeStateFile } from '../storage/durable-files.js';
+import { formatChecked, readStateFile } from '../storage/durable-files.js';
+import { incarnationPath, writeIncarnation } from '../storage/incarnation-file.js';
 import type { IncarnationDriver, IncarnationHost } from './drive/incarnation.js';
 import { parseRecord, parseStatus, readJson } from './parse.js';
 
@@ -21,7 +21,7 @@ const FAILED_SAVE_DELAY_MS = 1000;
  * @throws Error if the file exists but is unreadable or invalid, because guessing the phase could lose data
  */
 export function readIncarnation(dataDir: string): IncarnationRecord | undefined {
-  const path = recordPath(dataDir);
+  const path = incarnationPath(dataDir);
   try {
     const stored = readStateFile(path);
     return stored && parseRecord(stored);
@@ -30,17 +30,6 @@ export function readIncarnation(dataDir: string): IncarnationRecord | undefined 
       `volume: ${path} is unreadable (${(error as Error).message}). See the runbook 'A damaged state file'.`,
     );
   }
-}
-
-/** Restores the second copy of the volume's record, or the first, if it is damaged. Call it before any other write. */
-export async function repairIncarnation(dataDir: string, log: AgentContext['log']): Promise<void> {
-  const file = recordPath(dataDir);
-  // A failure is not fatal: `readIncarnation` reports two damaged copies, and one intact copy is enough.
-  if (await repairStateFile(file).catch(() => false)) log(event('state-repaired', { files: file }));
-}
-
-function recordPath(dataDir: string): string {
-  return join(dataDir, 'incarnation.json');
 }
 
 /**
@@ -74,10 +63,10 @@ export class PodIncarnation implements IncarnationHost {
   }
 
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void {
-    const path = recordPath(this.context.settings.dataDir);
+    const path = incarnationPath(this.context.settings.dataDir);
     const text = formatChecked(record);
     this.enqueue(() =>
-      writeStateFile(path, record).then(
+      writeIncarnation(this.context.settings.dataDir, record).then(
         () => done(true),
         (error: Error) => {
           this.context.log(errorEvent(`volume: ${path} cannot be written: ${error.message}`));

@@ -17,7 +17,7 @@ const HOST = /^[\w.:-]{1,253}$/;
 const DUMP_FILE = /^replaced-\w{1,32}\.rdb$/;
 const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
 /**
- * The highest accepted value of a site's promotion counter (`term`).
+ * The highest accepted value of the writer term.
  */
 const MAX_WRITER_TERM = 100_000_000;
 /**

@@ -11,8 +11,6 @@ import { findStartPoint, Recorder } from './recorder.js';
 import { archiveIn, type Segment, segmentsIn, timeText, windowStart } from './segments.js';
 import { UploadQueue } from './upload-queue.js';
 
-
-
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
 /**

@@ -6,8 +6,6 @@ import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { retry } from '../../runtime/retry.js';
 import { Archiver, type ArchiverOptions } from './archive.js';
 
-
-
 /** How long the last uploads may take after SIGTERM. This is shorter than the pod's grace period. */
 const SHUTDOWN_TIMEOUT_MS = 8000;
 const INCARNATION_POLL_MS = 1000;

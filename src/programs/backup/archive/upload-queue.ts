@@ -3,10 +3,8 @@ import { gzipSync } from 'node:zlib';
 import type { BackupEvent } from '../../../contract/backup.js';
 import type { Logger } from '../../runtime/log.js';
 import { retry } from '../../runtime/retry.js';
-import { type Store } from '../store.js';
+import type { Store } from '../store.js';
 import { dayOf, nameOf, type Segment } from './segments.js';
-
-
 
 const FIRST_UPLOAD_RETRY_MS = 500;
 const MAX_UPLOAD_RETRY_MS = 10_000;

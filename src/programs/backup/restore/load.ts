@@ -4,7 +4,6 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { totalKeys } from '../../../redis/info.js';
 import { engineOf, type RunningEngine } from '../../replication/engine.js';
 import { FeedServer, newReplicationId } from '../../replication/feed-server.js';
-import { LinkClosed, type ReplicaLink } from '../../replication/replica-link.js';
 import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
 import { MalformedData } from '../../replication/rdb/format.js';
@@ -15,6 +14,7 @@ import {
   type VerifyCopyOptions,
   verifyCopy,
 } from '../../replication/receiving-topology.js';
+import { LinkClosed, type ReplicaLink } from '../../replication/replica-link.js';
 import { CommandTranslator, commandTable } from '../../replication/translate-command.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup, classify } from './bad-backup.js';

@@ -5,7 +5,7 @@ import { fenced, following, riskOfFollowing, type SiteChange } from './routine.j
 
 /**
  * The next step of a user's command, such as `promote`. If the step is `save`, the caller stores the site's new role
- * and term (promotion counter), and then calls `decideRequest` again.
+ * and writer term, and then calls `decideRequest` again.
  */
 export type RequestStep =
   | { readonly do: 'finish' | 'wait' | 'refuse'; readonly text: string }
@@ -25,7 +25,7 @@ const BOTH_ACTIVE =
  * Decides the next step of a user's command. For a planned switch of sites, the user runs `promote` on one site and
  * `demote` on the other, in any order.
  *
- * Each site has a term, a counter that orders promotions. `demote` makes a site read-only and raises its term.
+ * Each site has a writer term, a counter that orders promotions. `demote` makes a site read-only and raises its term.
  * `promote` waits until the other site has the higher term, and then adopts that term. Each demotion therefore permits
  * only one promotion.
  *
@@ -67,7 +67,7 @@ export function decideRequest(
     const refusal =
       peer && whyNotReplace({ kept: dataOfSite('this site', site), destroyed: dataOfSite('the other site', peer) });
     if (refusal) return refuse(refusal);
-    return save('Promoting this site.', { ...promoted, term: nextTerm(site, peer), isForced: true });
+    return save('Promoting this site.', { ...promoted, term: nextWriterTerm(site, peer), isForced: true });
   }
   if (!peer) return wait(UNREACHABLE);
   if (peer.record.term <= term) return wait('The other site has not been demoted.');
@@ -76,9 +76,9 @@ export function decideRequest(
 }
 
 function demote(site: SiteStatus, peer: SiteStatus, now: number): RequestStep {
-  // A record names only one other side. Otherwise the higher term would count as a cutover of an abandoned migration.
+  // A record names only one other side. Otherwise the higher writer term would count as a cutover of an abandoned migration.
   const { version, migration, isPending, ...record } = site.record;
-  const term = nextTerm(site, peer);
+  const term = nextWriterTerm(site, peer);
   if (record.role !== 'active') {
     if (peer.record.role === 'active' || record.term > peer.record.term) return finish('This site is read-only.');
     const external = movedTo(site.record);
@@ -110,12 +110,12 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   return { do: 'save', text, record: following(site, peer), replace: { keys: peer.keys, skipDump } };
 }
 
-/** Prefers the other site's pair, so that the terms of the two sites are comparable even if this site has lost its record. */
+/** Prefers the other site's pair, so that the writer terms are comparable even if this site has lost its record. */
 function pairOf(site: SiteStatus, peer: SiteStatus | undefined, now: number): string {
   return peer?.record.pair ?? site.record.pair ?? newPair(site.id, now);
 }
 
-function nextTerm(site: SiteStatus, peer: SiteStatus | undefined): number {
+function nextWriterTerm(site: SiteStatus, peer: SiteStatus | undefined): number {
   return Math.max(site.record.term, peer?.record.term ?? 0) + 1;
 }
 

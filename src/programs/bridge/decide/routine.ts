@@ -3,7 +3,7 @@ import { type BridgeState, claimOf, includesPosition, lastSecond, type SiteStatu
 import { movedTo, newPair, outranks, type WriterClaim, type WriterRecord } from '../../../contract/writer.js';
 
 /**
- * The new role and term (promotion counter) to store for a site. The version number is added when the change is saved.
+ * The new role and writer term to store for a site. The version number is added when the change is saved.
  */
 export type SiteChange = Omit<WriterRecord, 'version'>;
 
@@ -17,7 +17,7 @@ export interface RoutineStep {
 
 /** The facts that a bridge's automatic actions depend on, apart from the status of the two sites. */
 export interface RoutineInput {
-  /** The other site's role and term, if that site refuses this site's password. */
+  /** The other site's role and writer term, if that site refuses this site's password. */
   readonly claim?: WriterClaim;
   /** Whether nothing has replied at the other site's address for a while, or a user has forced a promotion. */
   readonly isPeerLost: boolean;
@@ -36,7 +36,7 @@ const MAX_LOST_SECONDS = 5;
 
 /**
  * Decides the bridge's next automatic action from the status of both sites. The bridge never promotes a site by itself.
- * If the other site has lost data, the bridge waits for a user to decide. A term is a counter that orders promotions.
+ * If the other site has lost data, the bridge waits for a user to decide. A writer term is a counter that orders promotions.
  *
  * | Condition | Action |
  * |---|---|
@@ -173,13 +173,13 @@ function sharedSecond(site: SiteStatus, peer: SiteStatus): number {
   return Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
 }
 
-/** Returns the role and term to store when this site becomes the standby of `peer`. */
+/** Returns the role and writer term to store when this site becomes the standby of `peer`. */
 export function following({ record }: SiteStatus, peer: SiteStatus): SiteChange {
   return { role: 'standby', term: Math.max(record.term, peer.record.term), pair: peer.record.pair, follows: peer.id };
 }
 
 /**
- * Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data.
+ * Returns the role and writer term to store when this site is fenced: it stops accepting writes, but keeps its data.
  * It also keeps its pair, by which its agents recognize the record if their incarnations differ.
  */
 export function fenced({ record }: SiteStatus, peer: Pick<WriterClaim, 'record'>): SiteChange {

@@ -7,8 +7,6 @@ import { nullIfUnavailable } from '../commands.js';
 /** The database number for a changed key whose database is unknown. `CLIENT TRACKING` does not report databases. */
 export const ANY_DATABASE = -1;
 
-
-
 /** The memory limit for the keys that wait to be copied. */
 const MAX_BYTES = 64 * 1024 * 1024;
 const KEY_OVERHEAD_BYTES = 64;

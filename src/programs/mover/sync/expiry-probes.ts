@@ -1,7 +1,5 @@
-import { type Argument } from '../../../redis/encode.js';
-import { type StreamWrite } from './stream-write.js';
-
-
+import type { Argument } from '../../../redis/encode.js';
+import type { StreamWrite } from './stream-write.js';
 
 /** The commands that have the same effect whether or not their keys exist. */
 const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE']);

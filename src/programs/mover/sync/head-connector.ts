@@ -1,12 +1,10 @@
 import type { LoadRecord } from '../../../contract/receiving.js';
 import { FeedServer } from '../../replication/feed-server.js';
-import { type ReplicaLink } from '../../replication/replica-link.js';
 import { countFailedCommands, type ReceivingTopology } from '../../replication/receiving-topology.js';
+import type { ReplicaLink } from '../../replication/replica-link.js';
 import { type Task, withTimeout } from '../../runtime/task.js';
 import type { MoverOptions } from '../roles.js';
 import type { WriterStore } from '../writer-store.js';
-
-
 
 const CONNECT_TIMEOUT_MS = 15_000;
 

@@ -1,6 +1,13 @@
 import { query, queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { canResume, hashesWithFieldTtls, type Info, positionIn, type ReplicationPosition, totalKeys } from '../../../redis/info.js';
+import {
+  canResume,
+  hashesWithFieldTtls,
+  type Info,
+  positionIn,
+  type ReplicationPosition,
+  totalKeys,
+} from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
 import { newReplicationId } from '../../replication/feed-server.js';
 import { convertDump } from '../../replication/rdb/convert.js';
@@ -10,23 +17,21 @@ import { errorCount } from '../../replication/receiving-topology.js';
 import { SourceLink, SyncRefused } from '../../replication/source-link.js';
 import { NeedsTranslation, StreamMirror } from '../../replication/stream-mirror.js';
 import { retry } from '../../runtime/retry.js';
-import { type Task } from '../../runtime/task.js';
+import type { Task } from '../../runtime/task.js';
 import { ByteClient } from '../byte-client.js';
 import { isCommandUnavailable } from '../commands.js';
 import { whyNotReceive } from '../decide/advice.js';
 import { assertCapacity, assertNotCluster } from '../preflight.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
-import { checkpointOfDump, startCommandSync } from './command-sync.js';
 import { ChangedKeys } from './changed-keys.js';
-import { KeySync } from './key-sync.js';
+import { checkpointOfDump, startCommandSync } from './command-sync.js';
+import type { HeadConnector, HeadLink } from './head-connector.js';
 import { KeyReader } from './key-reader.js';
+import { KeySync } from './key-sync.js';
+import { ReceivingFollower } from './receiving-follower.js';
 import { offsetOfWriter, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { LinkSink } from './sink.js';
-import { HeadConnector, type HeadLink } from './head-connector.js';
-import { ReceivingFollower } from './receiving-follower.js';
-
-
 
 /** The state of both sides at the start of an attempt to sync. */
 interface Attempt extends SessionOptions {

@@ -1,9 +1,7 @@
 import type { Frame } from '../../replication/framer.js';
 import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { type CommandSpec, parseCommandSpecs } from '../commands.js';
-import { type KeyRef } from './keys.js';
-
-
+import type { KeyRef } from './keys.js';
 
 /**
  * Finds the keys among a command's arguments, using `COMMAND` and `COMMAND GETKEYS` on the server that sent the

@@ -3,9 +3,7 @@ import { type Info, parseInfo } from '../../../redis/info.js';
 import { type RunningEngine, Untranslatable } from '../../replication/engine.js';
 import { restoreCommands } from '../../replication/rdb/to-commands.js';
 import { type ByteClient, type Bytes, bufferOf, type ExpiryCommand, expiryCommand } from '../byte-client.js';
-import { type KeyRef } from './keys.js';
-
-
+import type { KeyRef } from './keys.js';
 
 /** A key that was read from the side that accepts writes, ready to be written to the copy. */
 export interface KeyCopy extends KeyRef {

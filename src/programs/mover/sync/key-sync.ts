@@ -1,16 +1,14 @@
-import { type Reply } from '../../../redis/outcome.js';
+import type { Reply } from '../../../redis/outcome.js';
 import type { Task } from '../../runtime/task.js';
-import { ByteClient, type Bytes, bufferOf } from '../byte-client.js';
+import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { nullIfUnavailable } from '../commands.js';
 import { pairsOf } from '../compare.js';
 import type { ServerConnection } from '../side.js';
-import { type KeyReader } from './key-reader.js';
+import { ANY_DATABASE, type ChangedKeys } from './changed-keys.js';
+import type { KeyReader } from './key-reader.js';
 import { type KeyRef, keyId } from './keys.js';
 import type { Sync } from './session.js';
 import type { LinkSink } from './sink.js';
-import { ANY_DATABASE, ChangedKeys } from './changed-keys.js';
-
-
 
 export interface KeySyncOptions {
   readonly source: ByteClient;
@@ -159,4 +157,3 @@ export class KeySync implements Sync {
     if (bulkCalls !== this.bulkCalls) throw new Error('A database of the source was flushed or swapped.');
   }
 }
-

@@ -1,13 +1,10 @@
 import { bufferOf } from '../byte-client.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 
-
-
 export interface KeyRef {
   readonly database: number;
   readonly key: Buffer;
 }
-
 
 /** The maximum number of keys that can wait to be copied again. More would not fit into the mover's memory. */
 const MAX_DIRTY_KEYS = 1_000_000;

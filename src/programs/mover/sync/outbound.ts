@@ -21,8 +21,8 @@ import { assertCapacity, assertNotCluster } from '../preflight.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
 import { checkpointOfDump, startCommandSync } from './command-sync.js';
-import type { Follower, SessionOptions, SyncSession } from './session.js';
 import { ExpiryProbes } from './expiry-probes.js';
+import type { Follower, SessionOptions, SyncSession } from './session.js';
 import { MasterSink } from './sink.js';
 
 /** Starts copying to the master of the external Redis. Resolves when the copy is complete. */

@@ -3,12 +3,10 @@ import { queryInfo } from '../../../redis/client.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { errorCount, InvalidCopy } from '../../replication/receiving-topology.js';
 import { NeedsTranslation } from '../../replication/stream-mirror.js';
-import { type Task } from '../../runtime/task.js';
+import type { Task } from '../../runtime/task.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
-import { type Follower, type Sync } from './session.js';
-import { HeadConnector, type HeadLink } from './head-connector.js';
-
-
+import type { HeadConnector, HeadLink } from './head-connector.js';
+import type { Follower, Sync } from './session.js';
 
 /** A topology that holds a migration's copy and is read-only. All of its servers are replicas. */
 export class ReceivingFollower implements Follower {

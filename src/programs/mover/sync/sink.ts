@@ -1,16 +1,14 @@
 import { type Argument, encodeCommands } from '../../../redis/encode.js';
 import type { Reply } from '../../../redis/outcome.js';
-import type { ReplicaLink } from '../../replication/replica-link.js';
 import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
+import type { ReplicaLink } from '../../replication/replica-link.js';
 import { type ByteClient, errorIn, ServerError } from '../byte-client.js';
 import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
 import { MARKER_KEY, type Marker } from '../marker.js';
+import type { ExpiryProbes } from './expiry-probes.js';
 import type { KeyCopy } from './key-reader.js';
-import { ExpiryProbes } from './expiry-probes.js';
-import { type StreamWrite, type TranslatedWrite } from './stream-write.js';
-
-
+import type { StreamWrite, TranslatedWrite } from './stream-write.js';
 
 /** Applies commands to the side that holds the copy. */
 export interface Sink {

@@ -1,9 +1,5 @@
-import { type Frame } from '../../replication/framer.js';
+import type { Frame } from '../../replication/framer.js';
 import type { KeyRef } from './keys.js';
-
-
-
-
 
 /** A command of the replication stream that changes data. */
 export interface StreamWrite {

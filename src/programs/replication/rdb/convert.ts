@@ -1,14 +1,30 @@
 import { isSameOrNewer, RDB_VERSION, type RunningEngine, readsRdbVersion, Untranslatable } from '../engine.js';
 import { databaseProblem } from '../preflight.js';
 import { checkChecksum, TailChecksum } from './checksum.js';
-import { CHECKSUM_BYTES, encodeLength, encodeTime, MAGIC_BYTES, MalformedData, OPCODE, STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
+import { Copier } from './copier.js';
+import {
+  CHECKSUM_BYTES,
+  encodeLength,
+  encodeTime,
+  MAGIC_BYTES,
+  MalformedData,
+  OPCODE,
+  STREAM_TYPES,
+  TYPE,
+  UnknownRecord,
+} from './format.js';
 import { elementsOf } from './listpack.js';
 import { type Chunks, type DumpHeader, type Parsing, peekHeader } from './reader.js';
-import { FIELD_TTL_TYPES, readHashFields, readMetadata, readModuleType, skipModuleFields, skipStream, skipValue } from './records.js';
+import {
+  FIELD_TTL_TYPES,
+  readHashFields,
+  readMetadata,
+  readModuleType,
+  skipModuleFields,
+  skipStream,
+  skipValue,
+} from './records.js';
 import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
-import { Copier } from './copier.js';
-
-
 
 export interface ConvertDumpOptions {
   /**

@@ -2,8 +2,6 @@ import { crc64 } from './checksum.js';
 import { CHECKSUM_BYTES, encodeLength } from './format.js';
 import { type Parsing, Reader } from './reader.js';
 
-
-
 /** Copies the bytes that a parser reads to an output, except for those that the parser drops or replaces. */
 export class Copier {
   readonly reader = new Reader();

@@ -1,8 +1,8 @@
 import type { Argument } from '../../../redis/encode.js';
 import type { RunningEngine } from '../engine.js';
 import { crc64 } from './checksum.js';
-import { Copier } from './copier.js';
 import { translatedType, translateValue } from './convert.js';
+import { Copier } from './copier.js';
 import { STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
 import { elementsOf } from './listpack.js';
 import type { Parsing, Reader } from './reader.js';

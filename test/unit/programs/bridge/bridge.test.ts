@@ -5,8 +5,8 @@ import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
 import * as replaceData from '../../../../src/programs/replication/receiving-topology.js';
 import { deferred } from '../../../../src/programs/runtime/task.js';
-import { PolledConnection } from '../../../../src/redis/polled-connection.js';
 import { parseInfo } from '../../../../src/redis/info.js';
+import { PolledConnection } from '../../../../src/redis/polled-connection.js';
 import { siteStatus } from './status.js';
 
 const IN_SYNC =

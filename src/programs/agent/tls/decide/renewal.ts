@@ -90,7 +90,7 @@ export function newRenewalMemory(): RenewalMemory {
 
 /**
  * Puts a renewed TLS certificate into use without downtime. The kubelets update the mounted Secret in each pod at
- * different times. An invalid certificate is ignored (see tls-store.ts). The agent uses a valid one at once, for its
+ * different times. An invalid certificate is ignored (see certificate.ts). The agent uses a valid one at once, for its
  * own connections and for processes that start in its pod. Established connections are unaffected.
  *
  * A server reloads the certificate while running. A Sentinel cannot, so the Sentinels restart one at a time, in ordinal
