@@ -13,7 +13,7 @@ export function hasData({ data }: Pick<ObservedState, 'data'>): boolean {
 }
 
 /** Whether the volume holds data that the server cannot load. Such a volume is not empty. */
-export function hasUnreadableData({ data }: Pick<ObservedState, 'data'>): boolean {
+function hasUnreadableData({ data }: Pick<ObservedState, 'data'>): boolean {
   return data.there ? data.fault !== undefined : data.isSetAside === true;
 }
 
