@@ -275,12 +275,18 @@ active [SERVERS] proctype Master() {
   od
 }
 
+/*
+ * Rule 6. If all of the master's data has been confirmed on disk in this epoch, a replica only has to show that it still
+ * follows. The relay's condition is narrower: the master's file has not changed since the relay's last confirmation.
+ */
+#define needsFsync (!includes(terms[readEpoch].acknowledged, readResult) && !WITHOUT_UNCHANGED_FILE)
+
 active [SERVERS] proctype Replica() {
   do
   :: d_step { canLogIn && isInStream && my.memory != source.memory ->
       append(lowestBit(source.memory - my.memory), source.term); forgetJoin()
     }
-  :: d_step { canLogIn && isInStream && source.term == readEpoch && my.isOnDisk && includes(my.memory, readResult) ->
+  :: d_step { canLogIn && isInStream && source.term == readEpoch && (my.isOnDisk || !needsFsync) && includes(my.memory, readResult) ->
       readConfirmers = readConfirmers | bitOf(me)
     }
   :: d_step { canLogIn && !isInStream && canResync ->

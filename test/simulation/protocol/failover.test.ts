@@ -40,6 +40,7 @@ const CONFIGURATIONS = {
   'two elections and a planned stop': { ...TWO_ELECTIONS, PLANNED_STOPS: 1 },
   'rival coordinators and a lost volume': { ...ONE_ELECTION, BALLOTS: 2, RIVALS: 1, LOST_VOLUMES: 1 },
   'a read and a crash': { ...ONE_ELECTION, SERVING_EPOCHS: 2, READS: 1, CRASHES: 1 },
+  'a read, a mark and two crashes': { ...ONE_ELECTION, READS: 1, MARKS: 1, CRASHES: 2 },
   'scaling from three to five servers': { ...ONE_ELECTION, SERVERS: 5, NEW_SIZE: 5 },
   'scaling from five to three servers': { ...ONE_ELECTION, SERVERS: 5, SIZE: 5 },
   // One and three are the smallest sizes with disjoint majorities. They keep a second election affordable.
@@ -60,6 +61,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [5, 'WITHOUT_EPOCH_LOGIN', 'two elections and a crash'],
   [6, 'WITHOUT_FSYNC', 'three crashes and an interrupted full sync'],
   [6, 'WITHOUT_READ_CONFIRMATION', 'a read and a crash'],
+  [6, 'WITHOUT_UNCHANGED_FILE', 'a read, a mark and two crashes'],
   [7, 'WITHOUT_RECOVERY', 'two elections and a lost volume'],
   [7, 'WITHOUT_ALL_REPORTS', 'rival coordinators and a lost volume'],
   [7, 'WITHOUT_COORDINATOR_PROMISE', 'rival coordinators and a lost volume'],
