@@ -183,8 +183,9 @@ class SimulatedRelaySession {
 
   forward(request: RelayedRequest): void {
     const { toServer, toRelay } = this.connection;
+    const execute = () => request((received) => toRelay(() => this.hold(received)));
     if (this.isSuspended) this.unread.push(request);
-    else if (!this.isClosed) toServer(() => request((received) => toRelay(() => this.hold(received))));
+    else this.logic.submit(() => this.isClosed || toServer(execute));
   }
 
   suspend(isSuspended: boolean): void {
@@ -284,7 +285,7 @@ class SimulatedRelayLink implements RelayLink {
 }
 
 function viewOf(
-  { role, branch, offset, previous, link, feed }: SimulatedServer,
+  { role, branch, offset, previous, link, feed, file, count }: SimulatedServer,
   fsynced?: WaitResult['fsynced'],
 ): WaitResult {
   return {
@@ -292,6 +293,7 @@ function viewOf(
     replicationId: String(branch.id),
     offset,
     previous: previous && { replicationId: String(previous.replicationId), offset: previous.offset },
+    fileVersion: file.syncsBeforeSending && !file.rewriting ? String(count) : undefined,
     linkUp: link.state === 'up',
     replicas: feed.slots.map(({ replica, state, ack }) => ({
       host: replica.address,

@@ -92,6 +92,19 @@ it('serves no stale read from a deposed master whose replicas had its whole stre
   expect(ledger).toMatchObject({ reads: 1, acknowledged: 1 });
 });
 
+it('serves reads while no replica can fsync, until a write bypasses the relay', () => {
+  const { ledger, old, replicas, run, connect } = topology(1);
+  const reader = connect(old);
+  for (const replica of replicas) replica.file.leave();
+  reader.read();
+  run(100);
+  expect(ledger.reads).toBe(1);
+  old.receive(() => handleWrite(old, old.clients, ledger.next(old.host), 0, 0, () => {}));
+  reader.read();
+  run(500);
+  expect(ledger.reads).toBe(1);
+});
+
 it('reports a value that was read directly and then lost', () => {
   const { old, run, connect, cut, promote, staleReads } = topology(1);
   const writer = connect(old);

@@ -49,7 +49,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
     container({
       name: 'gateway',
       image: images.node,
-      command: ['node', '--v8-pool-size=1', `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
+      command: ['node', ...v8Options(bytes(resources.gateway.limits.memory)), `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
       env,
       resources: resources.gateway,
       volumeMounts: memberMounts(['config', 'runReadOnly']),
@@ -99,6 +99,15 @@ const CONNECTION_BYTES = { plain: 16 * KIB, tls: 128 * KIB };
 
 /** The smallest memory limit of the `gateway` container, in bytes. */
 export const MIN_GATEWAY_MEMORY = 160 * MIB;
+
+/**
+ * Returns V8's resource limits. By default, V8 lets garbage fill about 100 MiB if many clients connect and disconnect,
+ * and may let the heap outgrow the container.
+ */
+function v8Options(gatewayMemory: number): string[] {
+  const heapMebibytes = Math.floor((gatewayMemory - BASE_BYTES) / MIB);
+  return [`--max-old-space-size=${heapMebibytes}`, '--max-semi-space-size=4', '--v8-pool-size=1'];
+}
 
 /**
  * Returns the limit for the relay's buffered requests and replies, in bytes. It is a small part of the container's

@@ -255,6 +255,23 @@ describe('the relay', () => {
     expect((await socket.toArray()).join('')).toBe('+OK\r\n:1\r\n');
   });
 
+  it.for(['end', 'resetAndDestroy'] as const)('executes a delayed request after the client calls %s', async (leave) => {
+    const { master, replica, connection, ports, heldBytes, isHeld } = await relayedMaster();
+    const socket = connect({ host, port: ports.master });
+    onTestFinished(() => void socket.destroy());
+    socket.write(encode(['AUTH', 'secret']));
+    await once(socket, 'data');
+    await stall(replica);
+    // The pause delays the marker, as a slow disk would.
+    void connection.send(['SET', 'key', '1']);
+    expect(await isHeld(connection.send(['CLIENT', 'PAUSE', '300', 'ALL']))).toBe(true);
+    const before = heldBytes();
+    socket.write(encode(['INCR', 'counter']));
+    await until(() => expect(heldBytes()).toBeGreaterThan(before));
+    socket[leave]();
+    await until(async () => expect(await master.ask('GET', 'counter')).toBe('1'));
+  });
+
   it('stops reading from the server while replies are held, and loses no byte', async () => {
     const { master, replica, connection, heldBytes, isHeld } = await relayedMaster();
     await master.ask('SETRANGE', 'large', String(MIB / 2 - 1), 'x');

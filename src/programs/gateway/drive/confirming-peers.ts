@@ -11,11 +11,23 @@ function isAhead(replica: { readonly offset: number }, offset: number): boolean 
   return replica.offset > offset;
 }
 
-/** Returns the command with which to wait next, and its number of replicas. Undefined if the reply may be released. */
+/**
+ * Whether the master may have written between two markers of one tenure, given its `fileVersion` before each. The file
+ * records every change of the data, including expiry, eviction and the writes of clients that bypass the relay.
+ */
+export function hasWritten(earlier: string | undefined, later: string | undefined): boolean {
+  return later === undefined || later !== earlier;
+}
+
+/**
+ * Returns the command with which to wait next, and its number of replicas. Undefined if the reply may be released.
+ * @param needsFsync false if the master has not written since a marker that a majority has confirmed on disk
+ */
 export function nextWait(
   { replicas, fsynced }: WaitResult,
   { peers, required }: RelayAccess,
   offset: number,
+  needsFsync: boolean,
 ): [WaitCommand, number] | undefined {
   const ahead = replicas.filter((replica) => replica.state === 'online' && isAhead(replica, offset));
   // The archiver and the mover announce no port. They report no fsync, so WAITAOF never counts them.
@@ -24,6 +36,7 @@ export function nextWait(
   // A replica reports its fsynced offset before it fsyncs the writes that arrived with the request, and then not for a
   // second. WAITAOF is therefore sent only after WAIT has shown that the peers have processed the writes.
   if (own < required) return ['WAIT', ahead.length + required - own];
+  if (!needsFsync) return undefined;
   // WAITAOF does not report which replicas it counted, so assume that it counted every foreign server.
   const needed = required + servers.length - own;
   return !fsynced || (fsynced.locally && fsynced.replicas >= needed) ? undefined : ['WAITAOF', needed];

@@ -7,13 +7,15 @@ import type { Failure } from '../../../redis/outcome.js';
 /** The timeout of one `WAIT` or `WAITAOF`. After each timeout, the replicas are counted again. */
 export const RELAY_WAIT_MS = 50;
 
-/** A server's `INFO replication`. */
+/** A server's `INFO`. */
 export interface ReplicationView {
   readonly role: 'master' | 'replica';
   readonly replicationId: string;
   readonly offset: number;
   /** The replication ID from before the promotion, and how many bytes of that stream the server had. */
   readonly previous?: { readonly replicationId: string; readonly offset: number };
+  /** A value that changes with every write to the append-only file. Undefined if the file is off or being rewritten. */
+  readonly fileVersion?: string;
   readonly linkUp: boolean;
   readonly replicas: readonly Omit<ListedReplica, 'lagMs'>[];
 }
@@ -32,8 +34,16 @@ export interface RelayLink {
   info(done: (view: ReplicationView | Failure) => void): void;
   /** Adds a command that changes no data to the replication stream. A write pause blocks it. */
   publish(done: (failure?: Failure) => void): void;
-  /** Waits up to `RELAY_WAIT_MS` until that many replicas have the link's last `publish()`. */
-  wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void;
+  /**
+   * Waits up to `RELAY_WAIT_MS` until that many replicas have the link's last `publish()`.
+   * @param needsFsync whether `WAITAOF` would follow a `WAIT`. It is only a hint, and is valid after the last `info()`.
+   */
+  wait(
+    command: WaitCommand,
+    replicas: number,
+    done: (result: WaitResult | Failure) => void,
+    needsFsync: () => boolean,
+  ): void;
   close(): void;
 }
 

@@ -1,6 +1,7 @@
 import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
 import { describe, type Failure } from '../../../redis/outcome.js';
-import { inherits, nextWait } from './confirming-peers.js';
+import { hasWritten, inherits, nextWait } from './confirming-peers.js';
+import { GroupCommit } from './group-commit.js';
 import type {
   NewClient,
   RelayHost,
@@ -19,7 +20,7 @@ const RETRY_MS = 10;
 const NEW_MASTER_POLL_MS = 25;
 /** How long requests stay suspended after a drain, so that the agent has time to pause the master. */
 const SUSPEND_MS = 1000;
-const TERM_ENDED = "the server's role or replication ID has changed";
+const TENURE_ENDED = "the server's role or replication ID has changed";
 
 /** The replies and new clients that arrived between two requests for the server's offset. */
 interface Batch {
@@ -36,12 +37,14 @@ interface Marker {
   readonly batch: Batch;
   /** The master's offset just before the marker. Infinite until it has been read. */
   offset: number;
+  /** The version of the master's file at that offset. */
+  fileVersion?: string;
   isPublished: boolean;
 }
 
 /** The replies of a former master, which wait for proof that the new master has their data. */
 interface Orphans {
-  readonly term: ReplicationView;
+  readonly tenure: ReplicationView;
   readonly batches: readonly Batch[];
   readonly close: () => void;
 }
@@ -50,15 +53,15 @@ interface Orphans {
  * Decides when the clients of a `durable` topology get their replies. It does no I/O, so it also runs in the simulator.
  *
  * A reply is released only once a majority has confirmed a marker that was sent after the reply arrived. One
- * confirmation runs at a time, and serves all clients. Timers decide only when to give up.
+ * confirmation runs at a time, and serves all clients. Timers decide only when to forward and when to give up.
  *
- * A term is a period in which the server keeps its role and replication ID. Each session belongs to one term, so a
- * reply from before a restart or a full sync is never confirmed afterwards. When a term ends, its held replies are
+ * A tenure is a period in which the server keeps its role and replication ID. Each session belongs to one tenure, so a
+ * reply from before a restart or a full sync is never confirmed afterwards. When a tenure ends, its held replies are
  * released only if the new master has inherited their data.
  */
 export class Relay {
   private readonly sessions = new Set<RelaySession>();
-  private term?: ReplicationView;
+  private tenure?: ReplicationView;
   private access: RelayAccess = { peers: [], required: Infinity, timeoutMs: 0 };
   private batches: Batch[] = [];
   /** The last of `batches`, until the offset is requested for it. */
@@ -74,22 +77,34 @@ export class Relay {
   private spareLink?: RelayLink;
   /** The last marker that `spareLink` has sent, unless it has failed. */
   private nextMarker?: Marker;
+  /** The `fileVersion` of the last confirmed marker. A majority has that data on disk. */
+  private confirmedVersion?: string;
+  private readonly groups: GroupCommit;
   private isScheduled = false;
   private isWatching = false;
   private readonly askedPeers = new Set<string>();
   private readonly drains: (() => void)[] = [];
   private suspension?: object;
 
-  constructor(private readonly host: RelayHost) {}
+  constructor(private readonly host: RelayHost) {
+    this.groups = new GroupCommit(host);
+  }
 
   /** Admits or refuses a client after the next confirmation. */
   accept(client: NewClient): void {
     this.collect().clients.push(client);
   }
 
+  /** Calls `forward` when the request that just arrived should go to the server. Keeps the order. */
+  submit(forward: () => void): void {
+    this.groups.submit(forward);
+  }
+
   /** Calls `release` once the reply that just arrived is safe to send, or else closes the session. Keeps the order. */
   hold(session: RelaySession, release: () => void): void {
-    if (this.sessions.has(session)) this.collect().replies.push({ session, release });
+    if (!this.sessions.has(session)) return;
+    this.collect().replies.push({ session, release });
+    if (this.tenure?.role === 'master') this.groups.replyHeld();
   }
 
   ended(session: RelaySession): void {
@@ -103,6 +118,7 @@ export class Relay {
   drain(done: () => void): void {
     // The agent waits one second for a drain. A drain that takes longer must not keep SCRIPT KILL from the server.
     this.suspend(2 * SUSPEND_MS);
+    this.groups.startGroup();
     this.drains.push(done);
     // Requests may still be on their way to the server. Their replies arrive during this confirmation.
     this.collect();
@@ -141,8 +157,10 @@ export class Relay {
   private openLink(): RelayLink {
     if (this.link?.isClosed === false) return this.link;
     // Unlike a master, a replica can have the same replication ID again after a restart or a time as master.
-    if (this.term?.role === 'replica') this.endTerm('server-unavailable', 'the server closed the connection');
+    if (this.tenure?.role === 'replica') this.endTenure('server-unavailable', 'the server closed the connection');
     this.access = this.host.access();
+    // Each tenure starts with a new link, and the new settings may require another majority.
+    this.confirmedVersion = undefined;
     this.link = this.host.connect();
     return this.link;
   }
@@ -151,26 +169,27 @@ export class Relay {
     const link = this.openLink();
     const { nextMarker, spareLink } = this;
     this.nextMarker = undefined;
-    if (this.term?.role !== 'master') {
+    if (this.tenure?.role !== 'master') {
       const covered = this.batches.length;
       this.confirmation = {};
       this.openBatch = undefined;
-      link.info(this.ifSameTerm(this.confirmation, (view) => this.checkRole(view, covered)));
+      link.info(this.ifSameTenure(this.confirmation, (view) => this.checkRole(view, covered)));
     } else if (nextMarker && spareLink?.isClosed === false) {
       [this.link, this.spareLink] = [spareLink, link];
       this.waitForMajority(spareLink, nextMarker);
-    } else this.waitForMajority(link, this.mark(link, this.term));
+    } else this.waitForMajority(link, this.mark(link, this.tenure));
   }
 
   private markAhead(): void {
-    const { term, openBatch, nextMarker } = this;
-    if (term?.role !== 'master' || !openBatch?.replies.length || nextMarker?.isPublished === false) return;
+    const { tenure, openBatch, nextMarker } = this;
+    if (tenure?.role !== 'master' || !openBatch?.replies.length || nextMarker?.isPublished === false) return;
     if (this.spareLink?.isClosed !== false) this.spareLink = this.host.connect();
-    this.nextMarker = this.mark(this.spareLink, term);
+    this.nextMarker = this.mark(this.spareLink, tenure);
   }
 
-  private mark(link: RelayLink, term: ReplicationView): Marker {
-    const marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
+  private mark(link: RelayLink, tenure: ReplicationView): Marker {
+    const sentAt = this.host.now();
+    const marker: Marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
     this.openBatch = undefined;
     const discard = (failure: Failure) => {
       if (this.nextMarker === marker) this.nextMarker = undefined;
@@ -178,10 +197,12 @@ export class Relay {
     };
     link.info((view) => {
       if ('kind' in view) discard(view);
-      else if (isSameTerm(term, view)) {
+      else if (isSameTenure(tenure, view)) {
         marker.offset = view.offset;
+        marker.fileVersion = view.fileVersion;
         marker.batch.offset ??= view.offset;
-      } else if (this.term === term) this.endTerm('role-changed', TERM_ENDED);
+        this.groups.observe(hasWritten(this.confirmedVersion, view.fileVersion) ? this.host.now() - sentAt : 0);
+      } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
     });
     link.publish((failure) => {
       marker.isPublished = !failure;
@@ -193,12 +214,16 @@ export class Relay {
 
   private waitForMajority(link: RelayLink, marker: Marker): void {
     const { access, host } = this;
+    const needsFsync = () => hasWritten(this.confirmedVersion, marker.fileVersion);
     let acknowledged = 0;
     const wait = (command: WaitCommand, replicas: number, leftMs: number) => {
       const since = host.now();
       const done = (result: WaitResult) => {
-        const next = nextWait(result, access, marker.offset);
-        if (!next) return this.release(result, this.batches.indexOf(marker.batch) + 1);
+        const next = nextWait(result, access, marker.offset, needsFsync());
+        if (!next) {
+          this.confirmedVersion = marker.fileVersion;
+          return this.release(result, this.batches.indexOf(marker.batch) + 1);
+        }
         // The timeout does not include stalls of the server, and restarts while the replicas work through a backlog.
         const waitedMs = Math.min(host.now() - since, STALL_MS);
         const before = acknowledged;
@@ -207,25 +232,25 @@ export class Relay {
         else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
         else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
       };
-      link.wait(command, replicas, this.ifSameTerm(marker, done));
+      link.wait(command, replicas, this.ifSameTenure(marker, done), needsFsync);
     };
     this.confirmation = marker;
     wait('WAIT', access.required, access.timeoutMs);
     this.markAhead();
   }
 
-  /** Wraps a callback so that it runs only if its confirmation is still running, and the term has not ended. */
-  private ifSameTerm<View extends ReplicationView>(confirmation: object, next: (view: View) => void) {
+  /** Wraps a callback so that it runs only if its confirmation is still running, and the tenure has not ended. */
+  private ifSameTenure<View extends ReplicationView>(confirmation: object, next: (view: View) => void) {
     return (result: View | Failure) => {
       if (this.confirmation !== confirmation) return;
       if ('kind' in result) this.retryOrFail(result);
-      else if (!this.term || isSameTerm(this.term, result)) next(result);
-      else this.endTerm('role-changed', TERM_ENDED);
+      else if (!this.tenure || isSameTenure(this.tenure, result)) next(result);
+      else this.endTenure('role-changed', TENURE_ENDED);
     };
   }
 
   private checkRole(view: ReplicationView, covered: number): void {
-    this.term ??= view;
+    this.tenure ??= view;
     if (view.role === 'master') this.confirmAgain();
     else if (view.linkUp) this.release(view, covered);
     else this.fail('server-unavailable', 'this replica is not connected to a master');
@@ -242,6 +267,7 @@ export class Relay {
       this.host.report.confirmed((this.host.now() - (batches[0] as Batch).since) / 1000);
       this.releaseOrphans(view);
     } else if (this.suspension) this.suspend(0);
+    if (this.batches.every(({ replies }) => replies.length === 0)) this.groups.startGroup();
     for (const { replies, clients } of batches) {
       for (const { release } of replies) release();
       for (const client of clients) this.admit(client, view);
@@ -271,11 +297,11 @@ export class Relay {
   }
 
   private retryOrFail(failure: Failure): void {
-    const { term } = this;
+    const { tenure } = this;
     if (failure.kind === 'busy' || failure.kind === 'silent') {
       // One of the new clients may want to kill the script.
-      if (term) for (const client of this.takeClients()) this.admit(client, term);
-    } else if (failure.kind === 'refused' && !failure.isNotListening && term?.role === 'master') {
+      if (tenure) for (const client of this.takeClients()) this.admit(client, tenure);
+    } else if (failure.kind === 'refused' && !failure.isNotListening && tenure?.role === 'master') {
       // The agent closes connections so that clients look up the master again. New clients must do so too.
       this.refuse(this.takeClients(), 'server-unavailable', failure.message);
     } else {
@@ -288,15 +314,15 @@ export class Relay {
   }
 
   private fail(reason: CloseReason, cause: string): void {
-    this.endTerm(reason, cause);
+    this.endTenure(reason, cause);
     this.refuse(this.takeClients(), reason, cause);
     this.batches = [];
     this.openBatch = undefined;
   }
 
   /** Closes all sessions, except those whose replies a new master may still confirm. New clients keep waiting. */
-  private endTerm(reason: CloseReason, cause: string): void {
-    const { term, host } = this;
+  private endTenure(reason: CloseReason, cause: string): void {
+    const { tenure, host } = this;
     const held = this.batches.map((batch) => ({ ...batch, replies: batch.replies.splice(0) }));
     const batches = reason === 'unconfirmed' ? [] : provenBatches(held, () => true);
     const waiting = new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
@@ -304,17 +330,18 @@ export class Relay {
       host.report.closed(reason, sessions.filter((session) => session.close()).length, cause);
     close([...this.sessions].filter((session) => !waiting.has(session)));
     this.sessions.clear();
-    this.term = undefined;
+    this.groups.startGroup();
+    this.tenure = undefined;
     this.link?.close();
     this.spareLink?.close();
     this.nextMarker = undefined;
     this.confirmAgain();
-    if (!term || waiting.size === 0) return;
+    if (!tenure || waiting.size === 0) return;
 
     for (const session of waiting) session.suspend(true);
     this.orphans?.close();
     this.orphans = {
-      term,
+      tenure,
       batches,
       close: () => {
         this.orphans = undefined;
@@ -328,30 +355,30 @@ export class Relay {
     this.host.after(NEW_MASTER_POLL_MS, () => {
       if (this.orphans === orphans && this.host.now() >= deadline) orphans.close();
       if (this.orphans !== orphans) return;
-      this.findNewMaster(orphans.term);
+      this.findNewMaster(orphans.tenure);
       // The pod's own server may be elected again.
       this.collect();
       this.pollForOrphans(orphans, deadline);
     });
   }
 
-  private findNewMaster(term: ReplicationView): void {
+  private findNewMaster(tenure: ReplicationView): void {
     for (const peer of this.access.peers) {
       if (this.askedPeers.has(peer)) continue;
       this.askedPeers.add(peer);
       this.host.askPeer(peer, (view) => {
         this.askedPeers.delete(peer);
-        if (view?.role !== 'master' || isSameTerm(term, view)) return;
-        if (this.term === term) this.fail('role-changed', `${peer} has become the master`);
-        if (this.orphans?.term === term) this.releaseOrphans(view);
+        if (view?.role !== 'master' || isSameTenure(tenure, view)) return;
+        if (this.tenure === tenure) this.fail('role-changed', `${peer} has become the master`);
+        if (this.orphans?.tenure === tenure) this.releaseOrphans(view);
       });
     }
   }
 
   private releaseOrphans(master: ReplicationView): void {
     if (!this.orphans) return;
-    const { term, batches, close } = this.orphans;
-    const inherited = provenBatches(batches, (offset) => inherits(master, term.replicationId, offset));
+    const { tenure, batches, close } = this.orphans;
+    const inherited = provenBatches(batches, (offset) => inherits(master, tenure.replicationId, offset));
     for (const { replies } of inherited) for (const { release } of replies) release();
     close();
   }
@@ -371,7 +398,7 @@ export class Relay {
           'unconfirmed',
           `the server was busy, paused, at maxclients or ahead of its replicas for ${limitMs} ms`,
         );
-      else if (waitedMs >= STALL_MS && this.term?.role === 'master') this.findNewMaster(this.term);
+      else if (waitedMs >= STALL_MS && this.tenure?.role === 'master') this.findNewMaster(this.tenure);
       this.watch();
     });
   }
@@ -396,7 +423,7 @@ function majorityOffset({ replicas }: ReplicationView, { peers, required }: Rela
   return offsets.sort((one, other) => other - one)[required - 1] ?? 0;
 }
 
-function isSameTerm(one: ReplicationView, other: ReplicationView): boolean {
+function isSameTenure(one: ReplicationView, other: ReplicationView): boolean {
   return one.role === other.role && one.replicationId === other.replicationId;
 }
 

@@ -1,9 +1,7 @@
-import { connect, type OnReadOpts, Socket, type TcpNetConnectOpts } from 'node:net';
-import { ask } from '../../../redis/connection.js';
+import { connect, type OnReadOpts, type Socket, type TcpNetConnectOpts } from 'node:net';
 import { encode } from '../../../redis/encode.js';
-import type { Endpoint } from '../../../redis/endpoint.js';
-import { LIMITS } from '../../../redis/parser.js';
 import type { RelaySession } from '../drive/host.js';
+import { withReadBuffer } from './read-buffer.js';
 
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
@@ -16,6 +14,8 @@ const LINGER_MS = 10_000;
  */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
+/** The most chunks of requests that a session delays. The budget counts only bytes, but a tiny chunk takes far more. */
+const MAX_UNSENT_CHUNKS = 256;
 
 /** The errors with which a server refuses commands during a script. They depend on no data. */
 const BUSY_ERRORS = /^(-((EXECABORT [\w ]+: )?BUSY \w+ is busy running|UNKILLABLE Sorry the script) .*\r\n)+$/;
@@ -25,6 +25,8 @@ const RUNNING_FUNCTION =
 
 export interface SessionOwner {
   readonly budget: BufferBudget;
+  /** Calls `forward` when the session should send its requests to the server. */
+  submit(forward: () => void): void;
   /** Calls `release` once the replies that the session has read so far are confirmed. */
   hold(session: Session, release: () => void): void;
   /** Called if the session gets replies while earlier ones are held, as it does if it receives echoes. */
@@ -33,7 +35,7 @@ export interface SessionOwner {
 }
 
 /**
- * One client's connection to the relay, paired with a connection to the server. Requests are forwarded at once, and
+ * One client's connection to the relay, paired with a connection to the server. Requests are forwarded, and
  * replies are held. No byte is changed or decrypted, so every protocol feature and TLS work.
  *
  * Nothing can be confirmed during a script. So that a client can still log in and send `SCRIPT KILL`, the replies to
@@ -47,6 +49,7 @@ export class Session implements RelaySession {
   private readonly client: Socket;
   private readonly server: Socket;
   private echoTimer?: NodeJS.Timeout;
+  private readonly unsent: Buffer[] = [];
   private held: Buffer[] = [];
   /** The number of chunks at the end of `held` for which no confirmation has been requested. */
   private unreported = 0;
@@ -72,11 +75,11 @@ export class Session implements RelaySession {
     this.requests = new BudgetedReader(
       owner.budget,
       (onread) => withReadBuffer(accepted, onread),
-      (chunk) => this.forward(chunk),
+      (chunk) => this.submit(chunk),
       () => !this.isClosed && (this.isSuspended || this.server.writableLength > 0),
     );
     this.server = this.replies.socket.on('end', () => this.endOfReplies()).on('error', () => this.endOfReplies());
-    this.client = this.requests.socket.on('end', () => this.server.end()).on('close', () => this.destroy());
+    this.client = this.requests.socket.on('end', () => this.endOfRequests()).on('close', () => this.destroy());
     this.client.on('error', () => {});
   }
 
@@ -105,6 +108,8 @@ export class Session implements RelaySession {
   }
 
   private destroy(): void {
+    // A client may send a command and disconnect without waiting for the reply.
+    this.forward();
     this.isClosed = true;
     this.held = [];
     this.server.destroy();
@@ -113,10 +118,24 @@ export class Session implements RelaySession {
     this.owner.ended(this);
   }
 
-  private forward(chunk: Buffer): void {
+  private submit(chunk: Buffer): void {
     this.isLoggingIn &&= isLogin(chunk);
-    if (this.server.writable) this.requests.passOn(chunk, this.server);
-    else this.requests.free(chunk.length);
+    this.unsent.push(chunk);
+    if (this.isLoggingIn || this.unsent.length >= MAX_UNSENT_CHUNKS) this.forward();
+    else if (this.unsent.length === 1) this.owner.submit(() => this.forward());
+  }
+
+  private forward(): void {
+    // A single write lets the server handle all of the requests with one fsync.
+    const bytes = this.unsent.length > 1 ? Buffer.concat(this.unsent.splice(0)) : this.unsent.pop();
+    if (!bytes) return;
+    if (this.server.writable) this.requests.passOn(bytes, this.server);
+    else this.requests.free(bytes.length);
+  }
+
+  private endOfRequests(): void {
+    this.forward();
+    this.server.end();
   }
 
   private hold(chunk: Buffer): void {
@@ -162,17 +181,6 @@ function isLogin(request: Buffer): boolean {
     .split('\r\n')
     .filter((_, line) => line > 0 && line % 2 === 0);
   return /^(auth|hello)$/i.test(args[0] ?? '') && request.equals(Buffer.from(encode(args)));
-}
-
-/**
- * Moves an accepted connection to a socket with the option `onread`, which Node.js does not offer for servers. Without
- * the option, even a paused socket reads and keeps 64 KiB.
- */
-function withReadBuffer(accepted: Socket, onread: OnReadOpts): Socket {
-  const options = { handle: Reflect.get(accepted, '_handle'), onread, allowHalfOpen: true };
-  Reflect.set(accepted, '_handle', null);
-  // The listener counts the connection until the original socket is destroyed.
-  return new Socket(options).once('close', () => accepted.destroy());
 }
 
 /** All sockets read into this buffer. Copying the data out of it is cheaper than allocating a buffer for each read. */
@@ -256,49 +264,5 @@ class BudgetedReader {
     const reserved = bytes > SMALL_READ.length ? bytes : 0;
     this.budget.used += reserved - this.reserved;
     this.reserved = reserved;
-  }
-}
-
-const MIN_INTERVAL_MS = 1000;
-/**
- * Multiplied by the number of clients, this gives the interval between `CLIENT LIST` commands. The command blocks the
- * server for microseconds per client, so it takes far less than 1% of the server's time.
- */
-const INTERVAL_PER_SESSION_MS = 10;
-/** The size limit for the reply to `CLIENT LIST`. It is enough for 10,000 clients at about 500 bytes each. */
-const LIST_LIMITS = { ...LIMITS, replyBytes: 8 * 1024 * 1024 };
-
-/**
- * Finds the relay's clients that are replicas or run `MONITOR`. These clients receive a copy (an echo) of the commands
- * that the relay sends to confirm replies. Confirming an echo at once would cause another echo, in an endless loop.
- *
- * The relay cannot read encrypted requests, so this class asks the server with `CLIENT LIST`. It uses a separate
- * connection, because an oversized reply must not close a `ServerLink`.
- */
-export class EchoDetector {
-  private dueAt = 0;
-
-  constructor(
-    private readonly sessions: ReadonlySet<Session>,
-    private readonly endpoint: () => Endpoint,
-  ) {}
-
-  /**
-   * Updates `isEchoing` of all sessions in the background, unless that was done recently. A failure changes nothing.
-   */
-  check(): void {
-    const now = performance.now();
-    if (now < this.dueAt) return;
-    this.dueAt = now + Math.max(MIN_INTERVAL_MS, this.sessions.size * INTERVAL_PER_SESSION_MS);
-    this.update().catch(() => {});
-  }
-
-  private async update(): Promise<void> {
-    const clients = await ask(this.endpoint(), ['CLIENT', 'LIST'], MIN_INTERVAL_MS, LIST_LIMITS);
-    if (clients.kind !== 'reply') return;
-    // A monitor has the flag O, and a replica the flag S.
-    const matches = String(clients.reply).matchAll(/^id=\d+ addr=(\S+) .*? flags=\w*[OS]/gm);
-    const echoing = new Set([...matches].map(([, address]) => address));
-    for (const session of this.sessions) session.isEchoing = echoing.has(session.source);
   }
 }

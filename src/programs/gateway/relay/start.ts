@@ -1,8 +1,6 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { join } from 'node:path';
-import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import {
   CLOSE_REASONS,
   type CloseReason,
@@ -11,21 +9,15 @@ import {
   type RelayAccess,
   type RelayEvent,
 } from '../../../contract/relay.js';
-import { ask, Connection } from '../../../redis/connection.js';
-import type { Address, Endpoint } from '../../../redis/endpoint.js';
-import { type Failure, isList, type Outcome } from '../../../redis/outcome.js';
+import type { Address } from '../../../redis/endpoint.js';
 import type { Logger } from '../../runtime/log.js';
 import { counter, gauge, Histogram, type MetricFamily } from '../../runtime/metrics.js';
-import {
-  RELAY_WAIT_MS,
-  type RelayLink,
-  type RelayPort,
-  type ReplicationView,
-  type WaitCommand,
-  type WaitResult,
-} from '../drive/host.js';
+import type { RelayPort } from '../drive/host.js';
 import { Relay } from '../drive/relay.js';
-import { EchoDetector, Session, type SessionOwner } from './session.js';
+import { EchoDetector } from './echo-detector.js';
+import { checkReadBuffer } from './read-buffer.js';
+import { peerView, relayEndpoint, ServerLink } from './server-link.js';
+import { Session, type SessionOwner } from './session.js';
 
 /**
  * The TCP keepalive time for client connections. The relay must detect dead clients itself, because the server's
@@ -59,6 +51,7 @@ export interface RunningRelay {
 /** Starts the relay. It closes every new connection until the server is up and the agent has written `accessFile`. */
 export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent>): Promise<RunningRelay> {
   const { server, host, ports, accessFile } = settings;
+  await checkReadBuffer(server.host);
   const report = new RelayReport(log);
   const access = (): RelayAccess => JSON.parse(readFileSync(accessFile, 'utf8'));
   const endpoint = () => relayEndpoint(server, access());
@@ -75,6 +68,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   const echoes = new EchoDetector(sessions, endpoint);
   const owner: SessionOwner = {
     budget: { limit: settings.bufferBytes, used: 0 },
+    submit: (forward) => relay.submit(forward),
     hold: (session, release) => relay.hold(session, release),
     mayEcho: () => echoes.check(),
     ended: (session) => {
@@ -181,113 +175,4 @@ const ADDRESSES = 128;
 /** Returns the source address of the relay's nth connection to its server, counted from 0. */
 function sourceAddress(connection: number): string {
   return `${RELAY_SOURCE_PREFIX}${1 + (Math.floor(connection / CONNECTIONS_PER_ADDRESS) % ADDRESSES)}`;
-}
-
-/** How often a link sends a command, so that the server's `timeout` setting does not close it. */
-const KEEP_ALIVE_INTERVAL_MS = 1000;
-const INFO = ['INFO', 'replication'];
-const STREAM_FIELDS =
-  /^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
-const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
-
-/** One of the relay's own connections to the pod's server. */
-class ServerLink implements RelayLink {
-  private readonly connection: Connection;
-  private hasWaitAof = true;
-  /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
-  private hasTools = true;
-
-  constructor(endpoint: Endpoint) {
-    const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
-    this.connection = Connection.open(endpoint, { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
-    // The name is the keep-alive, because a busy server refuses the first attempt to set it.
-    const keepAlive = setInterval(() => void this.connection.send(setName), KEEP_ALIVE_INTERVAL_MS).unref();
-    void this.connection.closed.then(() => clearInterval(keepAlive));
-  }
-
-  get isClosed(): boolean {
-    return this.connection.state === 'closed';
-  }
-
-  close(): void {
-    this.connection.close();
-  }
-
-  info(done: (view: ReplicationView | Failure) => void): void {
-    void this.connection.send(INFO).then((outcome) => done(viewOf(outcome)));
-  }
-
-  publish(done: (failure?: Failure) => void): void {
-    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it
-    // would need another confirmation.
-    const published = this.connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
-    void published.then((outcome) => done(outcome.kind === 'reply' ? undefined : outcome));
-  }
-
-  wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void {
-    const { connection } = this;
-    const limits = [String(replicas), String(RELAY_WAIT_MS)];
-    const waiting = connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), ...limits]);
-    // WAITAOF is usually the next step. Sending it now saves a round trip, and its reply decides nothing.
-    if (command === 'WAIT' && this.hasWaitAof && !this.hasTools) void connection.send(['WAITAOF', '1', ...limits]);
-    void Promise.all([
-      waiting,
-      // This WAITAOF does not block, so it describes the same replicas as INFO.
-      this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
-      connection.send(INFO),
-    ]).then(([waited, counts, info]) => done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited));
-  }
-
-  private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
-    if (counts?.kind === 'error' && counts.message.startsWith('ERR unknown command')) this.hasWaitAof = false;
-    if (!counts || !this.hasWaitAof) return viewOf(info);
-    if (counts.kind !== 'reply') return counts;
-    const [local, replicas] = isList(counts.reply) ? counts.reply : [];
-    const view = viewOf(info);
-    if ('kind' in view) return view;
-    this.hasTools = view.replicas.some(({ port }) => port === 0);
-    return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
-  }
-}
-
-/** Returns the replication state of another pod's server, or undefined after any failure. */
-async function peerView(peer: Address, access: () => RelayAccess): Promise<ReplicationView | undefined> {
-  try {
-    const view = viewOf(await ask(relayEndpoint(peer, access(), true), INFO));
-    return 'kind' in view ? undefined : view;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Returns the endpoint of a server. The certificate of the pod's own server is not verified. */
-function relayEndpoint(server: Address, access: RelayAccess, isPeer = false): Endpoint {
-  const { user, password, tlsDir, timeoutMs } = access;
-  const endpoint = { ...server, user, password, connectTimeoutMs: timeoutMs };
-  if (tlsDir === undefined) return endpoint;
-  const read = (file: string) => readFileSync(join(tlsDir, file));
-  const trust = isPeer ? { ca: read('ca.crt') } : { rejectUnauthorized: false };
-  return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ...trust } };
-}
-
-/** Parses only the needed fields. With the general parser, INFO takes about 7% of the relay's CPU time. */
-function viewOf(outcome: Outcome): ReplicationView | Failure {
-  if (outcome.kind !== 'reply') return outcome;
-  const info = String(outcome.reply);
-  const [, replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
-  if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
-  return {
-    role: info.includes('\nrole:slave') ? 'replica' : 'master',
-    replicationId,
-    offset: Number(offset),
-    // `second_repl_offset` is the first byte that does not belong to the previous stream.
-    previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
-    linkUp: info.includes('\nmaster_link_status:up'),
-    replicas: Array.from(info.matchAll(REPLICA_FIELDS), ([, host = '', port, state = '', acknowledged]) => ({
-      host,
-      port: Number(port),
-      state,
-      offset: Number(acknowledged),
-    })),
-  };
 }

@@ -116,6 +116,12 @@ export class ScriptedHost implements RelayHost {
     return this.advance();
   }
 
+  /** Passes a request of this client to the relay. */
+  submit(name: string): this {
+    this.relay.submit(() => this.events.push(`${name} forwarded`));
+    return this;
+  }
+
   drain(): this {
     this.relay.drain(() => this.events.push('drained'));
     return this.advance();

@@ -55,12 +55,14 @@ it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefin
   ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'WAITAOF 1'],
   ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
 ])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
-  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100)?.join(' ')).toBe(expected);
+  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true)?.join(' ')).toBe(
+    expected,
+  );
 });
 
 it('five servers need a second peer', () => {
   const access = { peers: ['one', 'two', 'three', 'four'], required: 2, timeoutMs: 1000 };
-  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100)).toEqual(['WAIT', 2]);
+  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100, false)).toEqual(['WAIT', 2]);
 });
 
 describe('a confirmation', () => {
@@ -150,7 +152,87 @@ describe('a confirmation', () => {
   });
 });
 
-describe('the end of a term', () => {
+describe('after a confirmation from disk', () => {
+  const onDisk = { ...master(), fileVersion: 'first', fsynced: fsynced(1) };
+  const inMemory = { ...onDisk, fsynced: fsynced(0) };
+
+  it.each([
+    ['first', ''],
+    ['second', 'WAITAOF 1'],
+    [undefined, 'WAITAOF 1'],
+  ])('a reply with the file version %s then waits for "%s"', (fileVersion, next) => {
+    expect(
+      serving(onDisk)
+        .hold('a')
+        .reply({ ...inMemory, fileVersion })
+        .outstanding(),
+    ).toEqual([next]);
+  });
+
+  it('a read still needs a peer that has its marker', () => {
+    expect(
+      serving(onDisk)
+        .hold('a')
+        .reply({ ...onDisk, ...master(100, 100) })
+        .takeEvents(),
+    ).toBe('');
+  });
+
+  it('a write between the marker and its confirmation is not yet on disk', () => {
+    const later = { fileVersion: 'second' };
+    const host = serving(onDisk)
+      .hold('a')
+      .reply(onDisk, { count: 2 })
+      .reply({ ...onDisk, ...later });
+    expect(
+      host
+        .hold('b')
+        .reply({ ...inMemory, ...later })
+        .takeEvents(),
+    ).toBe('a released');
+  });
+
+  it('the same file version proves nothing in the next tenure', () => {
+    const next = { ...inMemory, replicationId: 'new' };
+    const host = serving(onDisk).accept('c').reply(next).reply(next, SPARE).reply(next, SPARE);
+    expect(host.outstanding()).toEqual(['closed', 'WAITAOF 1']);
+  });
+});
+
+describe('a request', () => {
+  /** Returns a relay that holds a reply for `a`, whose marker has waited that long for the master. */
+  const confirming = (ms: number, view = master()) => serving(view).hold('a').advance(ms).reply(view, { count: 2 });
+
+  it('waits until all held replies are confirmed if the disk is slow', () => {
+    const host = confirming(10).hold('b').submit('c').submit('d').reply(master());
+    expect(host.takeEvents()).toBe('a released');
+    expect(host.reply(master(), SPARE).takeEvents()).toBe('c forwarded, d forwarded, b released');
+    expect(host.hold('a').submit('b').advance(8).submit('a').takeEvents()).toBe('b forwarded');
+  });
+
+  it.each([
+    ['the disk is fast', () => confirming(0.5)],
+    ['the master has not written', () => confirming(10, { ...master(), fileVersion: 'first' })],
+    ['no reply is held', () => confirming(10).reply(master()).advance(100)],
+  ])('does not wait if %s', (_, prepare) => {
+    expect(prepare().submit('b').takeEvents()).toContain('b forwarded');
+  });
+
+  it.each([
+    [10, 50],
+    [5000, 250],
+  ])('after an fsync of %i ms waits at most %i ms', (fsyncMs, limitMs) => {
+    const host = confirming(fsyncMs).submit('b');
+    expect(host.advance(limitMs - 1).takeEvents()).toBe('');
+    expect(host.advance(1).takeEvents()).toBe('b forwarded');
+  });
+
+  it('is forwarded at the start of a drain, so that the drain includes its reply', () => {
+    expect(confirming(10).submit('b').drain().takeEvents()).toBe('a suspended, b suspended, b forwarded');
+  });
+});
+
+describe('the end of a tenure', () => {
   it.each([REPLICA, newMaster(999)])(
     'closes the sessions if the server is $role of $replicationId before the marker',
     (view) => {
@@ -160,7 +242,7 @@ describe('the end of a term', () => {
     },
   );
 
-  it("does not accept the next term's replicas as a confirmation", () => {
+  it("does not accept the next tenure's replicas as a confirmation", () => {
     const host = serving().hold('a', 'b').reply(master(), { count: 2 }).reply(newMaster(100));
     expect(host.advance(999).takeEvents()).toBe('a suspended, b suspended');
     expect(host.advance(1).closures).toEqual([ROLE_CHANGED]);
@@ -189,7 +271,7 @@ describe('the end of a term', () => {
     expect(crashed().advance(25).reply(view, { link: 2 }).replyAsPeer(view).takeEvents()).toBe('');
   });
 
-  it('is detected through the peers if the master hangs, and late replies do not affect the next term', () => {
+  it('is detected through the peers if the master hangs, and late replies do not affect the next tenure', () => {
     const host = serving().hold('a').advance(250).replyAsPeer(newMaster(999));
     expect(host.closures).toEqual(['2 role-changed: one has become the master']);
     host.accept('c', 'read').reply(REPLICA, SPARE).replyAsPeer(newMaster(999)).reply(REPLICA);
@@ -205,7 +287,7 @@ describe('the end of a term', () => {
     expect(crashed().advance(990).replyAsPeer(newMaster(0)).advance(100).takeEvents()).toBe('a closed, b closed');
   });
 
-  it("ignores a peer's reply to a request from an earlier term", () => {
+  it("ignores a peer's reply to a request from an earlier tenure", () => {
     const next = newMaster(0);
     const host = serving().hold('a').advance(250).reply(next).accept('c').reply(next, SPARE).reply(next, SPARE);
     host.hold('c').reply(next, { link: 1, count: 2 }).reply(DOWN, SPARE);

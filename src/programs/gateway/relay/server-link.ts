@@ -1,0 +1,158 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
+import type { RelayAccess } from '../../../contract/relay.js';
+import { ask, Connection } from '../../../redis/connection.js';
+import type { Address, Endpoint } from '../../../redis/endpoint.js';
+import { type Failure, isList, type Outcome } from '../../../redis/outcome.js';
+import {
+  RELAY_WAIT_MS,
+  type RelayLink,
+  type ReplicationView,
+  type WaitCommand,
+  type WaitResult,
+} from '../drive/host.js';
+
+/** How often a link sends a command, so that the server's `timeout` setting does not close it. */
+const KEEP_ALIVE_INTERVAL_MS = 1000;
+const INFO = ['INFO', 'replication'];
+const INFO_WITH_FILE = [...INFO, 'persistence'];
+const STREAM_FIELDS =
+  /^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
+const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
+
+/** One of the relay's own connections to the pod's server. */
+export class ServerLink implements RelayLink {
+  private readonly connection: Connection;
+  private hasWaitAof = true;
+  /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
+  private hasTools = true;
+  private pendingInfo?: Promise<void>;
+
+  constructor(endpoint: Endpoint) {
+    const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
+    this.connection = Connection.open(endpoint, { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
+    // The name is the keep-alive, because a busy server refuses the first attempt to set it.
+    const keepAlive = setInterval(() => void this.connection.send(setName), KEEP_ALIVE_INTERVAL_MS).unref();
+    void this.connection.closed.then(() => clearInterval(keepAlive));
+  }
+
+  get isClosed(): boolean {
+    return this.connection.state === 'closed';
+  }
+
+  close(): void {
+    this.connection.close();
+  }
+
+  info(done: (view: ReplicationView | Failure) => void): void {
+    this.pendingInfo = this.connection.send(INFO_WITH_FILE).then((outcome) => {
+      this.pendingInfo = undefined;
+      done(viewOf(outcome));
+    });
+  }
+
+  publish(done: (failure?: Failure) => void): void {
+    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it
+    // would need another confirmation.
+    const published = this.connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
+    void published.then((outcome) => done(outcome.kind === 'reply' ? undefined : outcome));
+  }
+
+  wait(
+    command: WaitCommand,
+    replicas: number,
+    done: (result: WaitResult | Failure) => void,
+    needsFsync: () => boolean,
+  ): void {
+    const { connection } = this;
+    const limits = [String(replicas), String(RELAY_WAIT_MS)];
+    const waiting = connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), ...limits]);
+    const sendRest = () => {
+      // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
+      if (command === 'WAIT' && this.hasWaitAof && !this.hasTools && needsFsync())
+        void connection.send(['WAITAOF', '1', ...limits]);
+      void Promise.all([
+        waiting,
+        // This WAITAOF does not block, so it describes the same replicas as INFO.
+        this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
+        connection.send(INFO),
+      ]).then(([waited, counts, info]) => done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited));
+    };
+    // The reply to INFO arrives while WAIT is still blocked, so waiting for it adds no latency.
+    if (this.pendingInfo) void this.pendingInfo.then(sendRest);
+    else sendRest();
+  }
+
+  private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
+    if (counts?.kind === 'error' && counts.message.startsWith('ERR unknown command')) this.hasWaitAof = false;
+    if (!counts || !this.hasWaitAof) return viewOf(info);
+    if (counts.kind !== 'reply') return counts;
+    const [local, replicas] = isList(counts.reply) ? counts.reply : [];
+    const view = viewOf(info);
+    if ('kind' in view) return view;
+    this.hasTools = view.replicas.some(({ port }) => port === 0);
+    return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
+  }
+}
+
+/** Returns the replication state of another pod's server, or undefined after any failure. */
+export async function peerView(peer: Address, access: () => RelayAccess): Promise<ReplicationView | undefined> {
+  try {
+    const view = viewOf(await ask(relayEndpoint(peer, access(), true), INFO));
+    return 'kind' in view ? undefined : view;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the endpoint of a server. The certificate of the pod's own server is not verified. */
+export function relayEndpoint(server: Address, access: RelayAccess, isPeer = false): Endpoint {
+  const { user, password, tlsDir, timeoutMs } = access;
+  const endpoint = { ...server, user, password, connectTimeoutMs: timeoutMs };
+  if (tlsDir === undefined) return endpoint;
+  const read = (file: string) => readFileSync(join(tlsDir, file));
+  const trust = isPeer ? { ca: read('ca.crt') } : { rejectUnauthorized: false };
+  return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ...trust } };
+}
+
+/** Parses only the needed fields. With the general parser, INFO takes about 7% of the relay's CPU time. */
+function viewOf(outcome: Outcome): ReplicationView | Failure {
+  if (outcome.kind !== 'reply') return outcome;
+  const info = String(outcome.reply);
+  const [, replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
+  if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
+  return {
+    role: info.includes('\nrole:slave') ? 'replica' : 'master',
+    replicationId,
+    offset: Number(offset),
+    // `second_repl_offset` is the first byte that does not belong to the previous stream.
+    previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
+    fileVersion: fileVersionOf(info),
+    linkUp: info.includes('\nmaster_link_status:up'),
+    replicas: Array.from(info.matchAll(REPLICA_FIELDS), ([, host = '', port, state = '', acknowledged]) => ({
+      host,
+      port: Number(port),
+      state,
+      offset: Number(acknowledged),
+    })),
+  };
+}
+
+/**
+ * The file only grows between two rewrites, so its size and the number of rewrites identify its content. `CONFIG
+ * RESETSTAT` resets that number, so the version also has the count of changes, which only a snapshot resets.
+ */
+function fileVersionOf(info: string): string | undefined {
+  const field = (name: string) => {
+    const start = info.indexOf(`\n${name}:`);
+    return start < 0 ? NaN : Number.parseInt(info.slice(start + name.length + 2), 10);
+  };
+  if (field('aof_enabled') !== 1 || field('aof_rewrite_in_progress') !== 0 || field('aof_rewrite_scheduled') !== 0)
+    return undefined;
+  const parts = [
+    field('aof_current_size') + field('aof_buffer_length'),
+    ...['aof_rewrites', 'rdb_changes_since_last_save', 'rdb_last_save_time'].map(field),
+  ];
+  return parts.includes(NaN) ? undefined : parts.join();
+}
