@@ -1,60 +1,65 @@
 import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { encode } from '../../src/redis/encode.js';
 import { authCommand, type Endpoint } from '../../src/redis/endpoint.js';
 
 /** A run fails if a reply takes longer, so that the benchmark never hangs. */
 const REPLY_TIMEOUT_MS = 10_000;
+// Both replies are a single short line, which arrives in one piece.
+const SET = Buffer.from(encode(['SET', 'key', 'x'.repeat(100)]));
+const GET = Buffer.from(encode(['GET', 'missing']));
 
-type Exchange = (request: Buffer, lines: number) => Promise<void>;
+type Exchange = (request: Buffer) => Promise<void>;
 
 export interface Workload {
-  readonly connections: number;
-  /** The requests of one operation. Each is a pipeline of commands, and is sent after the replies to the previous one. */
-  readonly requests: readonly (readonly string[][])[];
+  readonly clients: number;
+  /** The share of `SET` commands, from 0 to 1. The others are `GET`. */
+  readonly writes: number;
+  /** The longest random pause before each command, in milliseconds. @default 0 */
+  readonly pauseMs?: number;
 }
 
-/** Repeats the operation on every connection for that long, and returns each operation's latency in milliseconds. */
-export async function runLoad(endpoint: Endpoint, workload: Workload, seconds: number): Promise<number[]> {
+/** Sends one command at a time on each connection. Returns the commands per second, and latencies in milliseconds. */
+export async function runLoad(endpoint: Endpoint, { clients, writes, pauseMs }: Workload, seconds: number) {
   const { host, port } = endpoint;
-  const sockets = Array.from({ length: workload.connections }, () => connect({ host, port, noDelay: true }));
+  const sockets = Array.from({ length: clients }, () => connect({ host, port, noDelay: true }));
   const exchanges = sockets.map(exchanger);
   const login = Buffer.from(encode(authCommand(endpoint) ?? ['PING']));
-  const requests = workload.requests.map((commands) => ({
-    bytes: Buffer.from(commands.map(encode).join('')),
-    // The reply to GET has two lines. All other replies of the benchmark have one.
-    lines: commands.reduce((sum, [name]) => sum + (name === 'GET' ? 2 : 1), 0),
-  }));
   const latencies: number[] = [];
   const repeat = async (exchange: Exchange, end: number) => {
-    for (let start = performance.now(); start < end; start = performance.now()) {
-      for (const { bytes, lines } of requests) await exchange(bytes, lines);
-      latencies.push(performance.now() - start);
+    while (performance.now() < end) {
+      if (pauseMs) await sleep(Math.random() * pauseMs);
+      const sentAt = performance.now();
+      await exchange(Math.random() < writes ? SET : GET);
+      latencies.push(performance.now() - sentAt);
     }
   };
   try {
-    await Promise.all(exchanges.map((exchange) => exchange(login, 1)));
-    const end = performance.now() + seconds * 1000;
-    await Promise.all(exchanges.map((exchange) => repeat(exchange, end)));
-    return latencies;
+    await Promise.all(exchanges.map((exchange) => exchange(login)));
+    const start = performance.now();
+    await Promise.all(exchanges.map((exchange) => repeat(exchange, start + seconds * 1000)));
+    const perSecond = (1000 * latencies.length) / (performance.now() - start);
+    const sorted = Float64Array.from(latencies).sort();
+    const quantile = (share: number) => sorted[Math.floor(share * sorted.length)] as number;
+    return { perSecond, medianMs: quantile(0.5), p99Ms: quantile(0.99) };
   } finally {
     for (const socket of sockets) socket.destroy();
   }
 }
 
-/** Returns a function that sends a request and waits for its reply lines. An error reply or an unconfirmed WAIT rejects. */
+/** Returns a function that sends a request and waits for its reply. An error reply rejects. */
 function exchanger(socket: Socket): Exchange {
-  let pending = { lines: 0, resolve: () => {}, reject: (_: Error) => {} };
+  let pending = { resolve: () => {}, reject: (_: Error) => {} };
   socket.on('data', (chunk: Buffer) => {
-    if (chunk.includes('-') || chunk.includes(':0')) pending.reject(new Error(`unexpected reply: ${chunk}`));
-    for (let at = chunk.indexOf(10); at >= 0; at = chunk.indexOf(10, at + 1)) pending.lines--;
-    if (pending.lines === 0) pending.resolve();
+    if (chunk.indexOf('-') === 0) pending.reject(new Error(`unexpected reply: ${chunk}`));
+    else pending.resolve();
   });
   socket.setTimeout(REPLY_TIMEOUT_MS, () => pending.reject(new Error(`no reply within ${REPLY_TIMEOUT_MS} ms`)));
   socket.on('error', (error) => pending.reject(error));
   socket.on('close', () => pending.reject(new Error('the connection was closed')));
-  return (request, lines) =>
+  return (request) =>
     new Promise((resolve, reject) => {
-      pending = { lines, resolve, reject };
+      pending = { resolve, reject };
       socket.write(request);
     });
 }

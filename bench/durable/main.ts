@@ -1,179 +1,111 @@
-// node bench/run.mjs bench/durable [--seconds 1] [--rounds 5] [--switches 5]
-//   Rehearses a strict and a durable topology side by side, and alternates between them. Prints the medians of the rounds.
-//   Exits with 1 if durable misses a goal against strict with WAIT. Progress goes to stderr.
-import { readFileSync } from 'node:fs';
+// TMPDIR=/dev/shm node bench/run.mjs bench/durable [PART...] [--baseline FOLDER] [--targets bare,durable] [--engine redis]
+//                                                  [--rounds 3] [--seconds 2]
+//   Measures the targets in turns, and prints the medians of the rounds. Each round's figures go to stderr.
+//   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
+//               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
+//   --targets   Profiles, and `bare` for one server with `appendfsync always`.
+//   --baseline  Adds `durable` from another checkout. Both checkouts must be built.
+//   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import { App, Chart } from 'cdk8s';
-import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { REDIS_PORT, RELAY_MASTER_PORT } from '../../src/contract/ports.js';
-import { Profile, RedisSentinel } from '../../src/index.js';
+import type { Endpoint } from '../../src/redis/endpoint.js';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
-import { acknowledged } from '../../test/integration/topology/support/master-terms.js';
-import { runLoad, type Workload } from './load.js';
-import { type PlainProxy, startPlainProxies } from './plain-proxies.js';
+import { runLoad } from './load.js';
+import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
-const MAX_ADDED_LATENCY_MS = 0.3;
-const MAX_ADDED_GAP_MS = 100;
+/** To count steps, each is made so slow that nothing else matters. */
+const STEP_MS = 50;
+const DEFAULT_PARTS = ['fsyncs', 'round-trips', '0/0', '1/1', '5/1'];
 
-type ProfileName = 'strict' | 'durable';
-type Topologies = Readonly<Record<ProfileName, Rehearsal>>;
+type Figures = Readonly<Record<string, number>>;
 
-const SET = ['SET', 'key', 'x'.repeat(100)];
-const GET = ['GET', 'key'];
-const WAIT = ['WAIT', '1', '0'];
-const PIPELINE = Array<string[]>(16).fill(SET);
-
-type Operation = readonly [ProfileName, string, Workload['requests'], PlainProxy?];
-
-const OPERATIONS: readonly Operation[] = [
-  ['strict', 'SET', [[SET]]],
-  ['strict', 'SET, then WAIT', [[SET], [WAIT]]],
-  ['strict', 'SET and WAIT in a pipeline', [[SET, WAIT]]],
-  ['durable', 'SET', [[SET]]],
-  ['strict', 'GET', [[GET]]],
-  ['durable', 'GET', [[GET]]],
-  ['strict', '16 SETs in a pipeline', [PIPELINE]],
-  ['durable', '16 SETs in a pipeline', [PIPELINE]],
-];
-
-interface Result {
-  readonly perSecond: number;
-  readonly medianMs: number;
-  /** CPU time for each operation, in microseconds. */
-  readonly relayCpu: number;
-  readonly serversCpu: number;
+interface Part extends Delays {
+  readonly title: string;
+  measure(endpoint: Endpoint, seconds: number): Promise<Figures>;
 }
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { seconds: option('1'), rounds: option('5'), switches: option('5') };
-  const { values } = parseArgs({ args: [...args], options });
-  progress('starting both topologies');
-  const [strict, durable] = await Promise.all([start(Profile.STRICT), start(Profile.DURABLE)]);
-  const topologies = { strict, durable };
-  const proxies = startPlainProxies(strict.endpoints.addressOf(await strict.healthy()), strict.folder);
-  const proxied = proxies.map(
-    (proxy): Operation => ['strict', `SET through a plain ${proxy.name} proxy`, [[SET]], proxy],
-  );
+  const options = {
+    baseline: option(''),
+    targets: option('bare,durable'),
+    engine: option('redis'),
+    rounds: option('3'),
+    seconds: option('2'),
+  };
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { baseline, engine } = values;
+  const seconds = Number(values.seconds);
+  const parts = (positionals.length > 0 ? positionals : DEFAULT_PARTS).map(parsePart);
+  const targets = new Map<string, Target>();
   try {
-    const goals = [
-      ...(await compareLoads(topologies, [...OPERATIONS, ...proxied], Number(values.rounds), Number(values.seconds))),
-      await compareGaps(topologies, 'failover', Number(values.switches)),
-      await compareGaps(topologies, 'switchover', Number(values.switches)),
-    ];
-    console.log(`${topologies.strict.engine} ${topologies.strict.version}, load average ${loadavg()[0]?.toFixed(1)}`);
-    return goals.every(Boolean) ? 0 : 1;
+    for (const name of values.targets.split(','))
+      targets.set(name, await (name === 'bare' ? startBareServer(engine) : startTopology('.', name, engine)));
+    if (baseline) targets.set('durable (baseline)', await startTopology(baseline, 'durable', engine));
+    // This warms up the JIT compilers.
+    for (const { endpoint } of targets.values()) await measureSpeed(await endpoint(), seconds);
+    for (const part of parts) await runPart(part, targets, Number(values.rounds), seconds);
+    return 0;
   } finally {
-    for (const proxy of proxies) proxy.process.kill();
-    await Promise.all(Object.values(topologies).map((rehearsal) => rehearsal.close()));
+    await Promise.all([...targets.values()].map((target) => target.close()));
   }
 }
 
-function progress(message: string): void {
-  console.error(`${process.uptime().toFixed(0).padStart(4)} s  ${message}`);
+function parsePart(name: string): Part {
+  const steps = { title: `${name} in series`, fsyncMs: 0, roundTripMs: 0, measure: countSteps };
+  if (name === 'fsyncs') return { ...steps, fsyncMs: STEP_MS };
+  if (name === 'round-trips') return { ...steps, roundTripMs: STEP_MS };
+  if (!/^\d+\/[\d.]+$/.test(name)) throw new Error(`Unknown part '${name}'. Examples: ${DEFAULT_PARTS.join(', ')}.`);
+  const [fsyncMs = 0, roundTripMs = 0] = name.split('/').map(Number);
+  return { title: `fsync ${fsyncMs} ms, round trip ${roundTripMs} ms`, fsyncMs, roundTripMs, measure: measureSpeed };
 }
 
-async function start(profile: Profile): Promise<Rehearsal> {
-  const chart = new Chart(new App(), 'bench');
-  new RedisSentinel(chart, 'cache', { name: 'cache', profile });
-  const rehearsal = await Rehearsal.create(chart.toJson());
-  rehearsal.start();
-  await rehearsal.healthy();
-  return rehearsal;
-}
-
-async function compareLoads(
-  topologies: Topologies,
-  operations: readonly Operation[],
-  rounds: number,
-  seconds: number,
-): Promise<boolean[]> {
-  const results = new Map<string, Result[]>();
-  // Round 0 warms up the JIT compilers, and is not counted.
-  for (let round = 0; round <= rounds; round++) {
-    for (const connections of [50, 1]) {
-      for (const [profile, operation, requests, proxy] of operations) {
-        const duration = round > 0 ? seconds : seconds / 4;
-        const result = await measure(topologies[profile], profile, { connections, requests }, duration, proxy);
-        const figures = `${result.perSecond.toFixed(0)} per second, ${result.medianMs.toFixed(2)} ms`;
-        progress(`round ${round} of ${rounds}, ${profile}, ${connections} × ${operation}: ${figures}`);
-        const key = [connections, profile, operation].join('|');
-        if (round > 0) results.set(key, [...(results.get(key) ?? []), result]);
-      }
+async function runPart(part: Part, targets: ReadonlyMap<string, Target>, rounds: number, seconds: number) {
+  const results: { readonly name: string; readonly figures: Figures }[] = [];
+  for (const target of targets.values()) await target.delay(part);
+  for (let round = 1; round <= rounds; round++) {
+    for (const [name, { endpoint }] of targets) {
+      const figures = await part.measure(await endpoint(), seconds);
+      console.error(`${part.title}, round ${round}, ${name}: ${Object.values(figures).map(format).join(' ')}`);
+      results.push({ name, figures });
     }
   }
-  const of = (key: string, field: keyof Result) => median((results.get(key) ?? []).map((result) => result[field]));
-  const rows = [...results.keys()].map((key) => [
-    ...key.split('|'),
-    of(key, 'perSecond').toFixed(0),
-    of(key, 'medianMs').toFixed(2),
-    of(key, 'relayCpu').toFixed(0),
-    of(key, 'serversCpu').toFixed(0),
-  ]);
-  const heading = ['connections', 'profile', 'operation', 'per second', 'median ms', 'relay CPU µs', 'servers CPU µs'];
-  console.log(markdownTable(heading, rows).join('\n'));
-  const ratio = of('50|durable|SET', 'perSecond') / of('50|strict|SET, then WAIT', 'perSecond');
-  const added = of('1|durable|SET', 'medianMs') - of('1|strict|SET, then WAIT', 'medianMs');
-  console.log(`50 connections: ${ratio.toFixed(2)} times the throughput of strict with WAIT (goal: at least 1)`);
-  console.log(`1 connection: ${added.toFixed(2)} ms more median latency (goal: at most ${MAX_ADDED_LATENCY_MS})`);
-  return [ratio >= 1, added <= MAX_ADDED_LATENCY_MS];
+  const columns = Object.keys(results[0]?.figures ?? {});
+  const rows = [...targets.keys()].map((name) => {
+    const own = results.filter((result) => result.name === name);
+    return [name, ...columns.map((column) => format(median(own.map(({ figures }) => figures[column] as number))))];
+  });
+  console.log(
+    `${markdownTable([part.title, ...columns], rows).join('\n')}\nload average ${loadavg()[0]?.toFixed(1)}\n`,
+  );
 }
 
-async function measure(
-  rehearsal: Rehearsal,
-  profile: ProfileName,
-  workload: Workload,
-  seconds: number,
-  proxy?: PlainProxy,
-): Promise<Result> {
-  const master = (await rehearsal.view.master()) ?? (await rehearsal.healthy());
-  const { addressOf, password } = rehearsal.endpoints;
-  const port = proxy?.port ?? (profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT);
-  const gateway = profile === 'durable' ? rehearsal.container(master, 'gateway').processes : [];
-  const relay = () => cpuMicroseconds(proxy ? [proxy.process] : gateway);
-  const servers = () =>
-    cpuMicroseconds(rehearsal.servers.flatMap((pod) => rehearsal.container(pod, 'redis').processes));
-  const before = { relay: relay(), servers: servers() };
-  const latencies = await runLoad({ host: addressOf(master), port, password }, workload, seconds);
+async function countSteps(endpoint: Endpoint, seconds: number): Promise<Figures> {
+  const steps = async (clients: number, writes: number, duration: number) =>
+    (await runLoad(endpoint, { clients, writes, pauseMs: 4 * STEP_MS }, duration)).medianMs / STEP_MS;
+  const quiet = {
+    'lone GET': await steps(1, 0, seconds / 2),
+    'GET among 20 readers': await steps(20, 0, seconds / 2),
+    'lone SET': await steps(1, 1, seconds / 2),
+  };
+  const [write, read] = await Promise.all([steps(20, 1, 2 * seconds), steps(3, 0, 2 * seconds)]);
+  return { ...quiet, 'SET among 20 writers': write, 'GET among 20 writers': read };
+}
+
+async function measureSpeed(endpoint: Endpoint, seconds: number): Promise<Figures> {
+  const writers = await runLoad(endpoint, { clients: 50, writes: 1 }, seconds);
+  const mixed = await runLoad(endpoint, { clients: 50, writes: 0.1 }, seconds);
   return {
-    perSecond: latencies.length / seconds,
-    medianMs: median(latencies),
-    relayCpu: (relay() - before.relay) / latencies.length,
-    serversCpu: (servers() - before.servers) / latencies.length,
+    '50 writers, per second': writers.perSecond,
+    'median ms': writers.medianMs,
+    'p99 ms': writers.p99Ms,
+    '10% writes, per second': mixed.perSecond,
+    '50 readers, per second': (await runLoad(endpoint, { clients: 50, writes: 0 }, seconds / 2)).perSecond,
+    'lone GET, ms': (await runLoad(endpoint, { clients: 1, writes: 0 }, seconds / 4)).medianMs,
+    'lone SET, ms': (await runLoad(endpoint, { clients: 1, writes: 1 }, seconds / 4)).medianMs,
   };
 }
 
-function cpuMicroseconds(processes: readonly { readonly pid?: number }[]): number {
-  // The fields utime and stime, in ticks of 10 ms.
-  const ticks = processes.flatMap(({ pid }) => {
-    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
-    return fields.slice(11, 13).map(Number);
-  });
-  return 10_000 * ticks.reduce((sum, one) => sum + one, 0);
-}
-
-/** Compares the longest time without an acknowledged write. */
-async function compareGaps(topologies: Topologies, kind: 'failover' | 'switchover', times: number): Promise<boolean> {
-  const gaps: Record<ProfileName, number[]> = { strict: [], durable: [] };
-  for (let time = 0; time < times; time++) {
-    for (const profile of ['strict', 'durable'] as const) {
-      const rehearsal = topologies[profile];
-      const master = await rehearsal.healthy();
-      const writer = rehearsal.writer();
-      await acknowledged(rehearsal, writer, 100);
-      const from = performance.now();
-      if (kind === 'failover') rehearsal.killServer(master);
-      else await rehearsal.replacePod(master);
-      await rehearsal.masterOtherThan(master);
-      await acknowledged(rehearsal, writer, 100);
-      await writer.stop();
-      gaps[profile].push(Math.round(writer.gapMs(from)));
-      progress(`${kind} ${time + 1} of ${times}, ${profile}: ${gaps[profile].at(-1)} ms without writes`);
-    }
-  }
-  const added = median(gaps.durable) - median(gaps.strict);
-  console.log(`${kind} gaps in ms: strict ${gaps.strict.join(' ')}; durable ${gaps.durable.join(' ')}`);
-  console.log(`${kind}: the median is ${added} ms longer (goal: at most ${MAX_ADDED_GAP_MS})`);
-  return added <= MAX_ADDED_GAP_MS;
+function format(figure: number): string {
+  return figure.toFixed(figure < 100 ? 2 : 0);
 }

@@ -46,16 +46,11 @@ export class Machines {
     this.network = new RehearsalNetwork(rehearsal);
   }
 
-  /** Creates the disks, and starts the pods. */
-  async start(): Promise<void> {
+  /** Starts the pods. Without `faultyDisks`, their volumes are ordinary folders, which are much faster. */
+  async start({ faultyDisks = true } = {}): Promise<void> {
     const { rehearsal, folder } = this;
-    const [device, library] = await Promise.all([compile('block-device', folder), compile('system-calls', folder)]);
+    const [library] = await Promise.all([compile('system-calls', folder), faultyDisks && this.createDisks()]);
     for (const pod of rehearsal.servers) {
-      const disk = await FaultyDisk.create(device, join(folder, pod));
-      this.disks.set(pod, disk);
-      mkdirSync(dirname(this.volumeOf(pod)), { recursive: true });
-      symlinkSync(disk.folder, this.volumeOf(pod));
-
       writeFileSync(this.settingsOf(pod), '');
       this.configure(pod, {});
       const variables = { LD_PRELOAD: library, MACHINE_SETTINGS: this.settingsOf(pod) };
@@ -133,6 +128,16 @@ export class Machines {
     await Promise.all([...crashes, ...[...this.disks.values()].map((disk) => disk.remove()), this.link?.stop()]);
     this.network.close();
     rmSync(this.folder, { recursive: true });
+  }
+
+  private async createDisks(): Promise<void> {
+    const device = await compile('block-device', this.folder);
+    for (const pod of this.rehearsal.servers) {
+      const disk = await FaultyDisk.create(device, join(this.folder, pod));
+      this.disks.set(pod, disk);
+      mkdirSync(dirname(this.volumeOf(pod)), { recursive: true });
+      symlinkSync(disk.folder, this.volumeOf(pod));
+    }
   }
 
   private volumeOf(pod: string): string {

@@ -1,0 +1,75 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+import { REDIS_PORT, RELAY_MASTER_PORT } from '../../src/contract/ports.js';
+import type { Endpoint } from '../../src/redis/endpoint.js';
+import { synthesizeWith } from '../../test/support/checkout.js';
+import { freePort } from '../../test/support/free-port.js';
+import { Machines } from '../../test/support/machines/machines.js';
+import { compile } from '../../test/support/machines/programs.js';
+
+export interface Delays {
+  /** The time that is added to each fsync, in whole milliseconds. */
+  readonly fsyncMs: number;
+  /** The round trip between any two pods, in milliseconds. Clients are not delayed. */
+  readonly roundTripMs: number;
+}
+
+/** A server or a topology to measure. */
+export interface Target {
+  endpoint(): Promise<Endpoint>;
+  delay(delays: Delays): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Starts one server with `appendfsync always`. */
+export async function startBareServer(engine: string): Promise<Target> {
+  const folder = mkdtempSync(join(tmpdir(), 'bare-'));
+  const settings = join(folder, 'settings');
+  writeFileSync(settings, Int32Array.of(0, 0));
+  const env = { ...process.env, LD_PRELOAD: await compile('system-calls', folder), MACHINE_SETTINGS: settings };
+  const [host, port] = ['127.0.0.1', await freePort()];
+  const persistence = ['--dir', folder, '--save', '', '--appendonly', 'yes', '--appendfsync', 'always'];
+  const server = spawn(`${engine}-server`, ['--bind', host, '--port', `${port}`, ...persistence], { env });
+  const exited = once(server, 'exit');
+  for await (const line of createInterface(server.stdout)) if (line.includes('Ready to accept')) break;
+  return {
+    endpoint: async () => ({ host, port }),
+    delay: async ({ fsyncMs }) => writeFileSync(settings, Int32Array.of(0, fsyncMs), { flag: 'r+' }),
+    close: async () => {
+      server.kill('SIGKILL');
+      await exited;
+      rmSync(folder, { recursive: true });
+    },
+  };
+}
+
+/** Starts a rehearsal with the programs of a built checkout. */
+export async function startTopology(checkout: string, profile: string, engine: string): Promise<Target> {
+  const rehearsal = await Rehearsal.create(synthesizeWith(checkout, { profile, engine }));
+  const machines = new Machines(rehearsal);
+  await machines.start({ faultyDisks: false });
+  await rehearsal.healthy();
+  const { addressOf, password } = rehearsal.endpoints;
+  const port = profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT;
+  const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
+  let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
+  return {
+    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password }),
+    delay: async ({ fsyncMs, roundTripMs }) => {
+      for (const pod of rehearsal.servers) machines.configure(pod, { fsyncDelayMs: fsyncMs });
+      if (roundTripMs === link.roundTripMs) return;
+      await link.remove?.();
+      const remove = roundTripMs > 0 ? await machines.slowLink(links, { delayMs: roundTripMs / 2 }) : undefined;
+      link = { roundTripMs, remove };
+    },
+    close: async () => {
+      await rehearsal.close();
+      await machines.close();
+    },
+  };
+}
