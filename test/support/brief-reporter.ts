@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { DefaultReporter, type TestModule } from 'vitest/node';
+import { DefaultReporter, type TestCase, type TestModule, type TestModuleState } from 'vitest/node';
 import { skippedSummary } from './skipped.js';
 
 /** Prints the failed tests with their output, then the totals, and last the skipped tests. */
@@ -10,6 +10,10 @@ export default class BriefReporter extends DefaultReporter {
 
   protected override printTestModule(file: TestModule): void {
     if (file.state() === 'failed') super.printTestModule(file);
+  }
+
+  protected override printTestCase(fileState: TestModuleState, test: TestCase): void {
+    if (test.result().state === 'failed') super.printTestCase(fileState, test);
   }
 
   override onTestRunEnd(...run: Parameters<DefaultReporter['onTestRunEnd']>): void {

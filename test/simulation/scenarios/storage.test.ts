@@ -1,3 +1,5 @@
+// `npm test` runs these scenarios, because they check that an election relies only on state that is on disk.
+// @module-tag quick
 import { describe, expect, it } from 'vitest';
 import { REPLICATION } from '../../../simulator/model/network.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
