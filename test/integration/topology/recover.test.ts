@@ -1,16 +1,17 @@
 // @module-tag long
 
 import { copyFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { promote, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { commandFor } from './support/command.js';
-import { addKeys, keysOnServers } from './support/data.js';
+import { addKeys, keysOnServers, rewrite } from './support/data.js';
 import { inAgent } from './support/in-agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { keptFolders, onVolume } from './support/volume.js';
+import { appendOnlyFile, cut, keptFolders, onVolume } from './support/volume.js';
 import { type VolumeState, VolumeStates } from './support/volume-states.js';
 
 const TIMEOUT = { timeout: 240_000 };
@@ -108,4 +109,20 @@ it('admits a new volume while another pod is missing', TIMEOUT, async () => {
   await rehearsal.until(isWaiting, 'cache-1 does not wait');
   expect(await run(['recover', 'cache', '--admit', 'cache-1', '--yes'])).toMatchObject({ status: 0 });
   await rehearsal.until(() => rehearsal.ready('cache-1'), 'cache-1 does not sync');
+});
+
+it('counts the keys of files that have lost all their marks', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
+  await sleep(1000); // Wait until the replicas have written their first files.
+  await addKeys(rehearsal, master, 'recent', 50, rehearsal.servers);
+  await rewrite(rehearsal, 'cache-2');
+  await addKeys(rehearsal, master, 'last', 10, rehearsal.servers);
+  await sleep(2500); // Wait until the checksums cover the last write.
+  await crashAll(rehearsal);
+  for (const pod of rehearsal.servers) cut(appendOnlyFile(rehearsal, pod, 'incr'), () => 10);
+  rehearsal.start();
+  await untilLogged(rehearsal, 'have lost their ends');
+  const { stdout, stderr } = await commandFor(rehearsal).run(['recover', 'cache', '--yes']);
+  expect(stdout, stderr).toContain('cache-2 was elected with 150 keys, as announced');
 });
