@@ -191,6 +191,8 @@ export interface ServerInfo {
   readonly streamOffset?: number;
   /** The `master_replid2` field: the replication ID before the last promotion. */
   readonly previousId?: string;
+  /** The offset at which the stream `previousId` ended. Only set for the agent's own server. */
+  readonly previousEnd?: number;
   /** The offset of the oldest byte in the replication backlog. Undefined if the server has no backlog. */
   readonly backlogStart?: number;
   /** The number of keys in all databases. Only set for the agent's own server. */

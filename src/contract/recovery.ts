@@ -25,6 +25,8 @@ export interface VolumeSummary {
 export interface CopySummary {
   /** The ID that all volumes of one topology share. Undefined if the volume has lost its record. */
   readonly lineage?: string;
+  /** The ID of the data set on the volume, which each restore changes. */
+  readonly incarnation?: string;
   /** The epoch of the last write, or the highest possible one if the data does not show it. */
   readonly epoch: number;
   /** The last epoch in which a master was chosen by force. */

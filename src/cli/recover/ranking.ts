@@ -42,8 +42,11 @@ function mayLackOlderWrites({ damage, mark, stream }: CopySummary): boolean {
 }
 
 /** Whether an import or a forced promotion has discarded the earlier copy. Its keys then do not count. */
-function hasReplaced({ stream, epoch, forcedIn = 0 }: CopySummary, earlier: CopySummary): boolean {
-  return (stream?.since !== undefined && !earlier.stream) || (earlier.epoch < forcedIn && forcedIn <= epoch);
+function hasReplaced({ stream, epoch, incarnation, forcedIn = 0 }: CopySummary, earlier: CopySummary): boolean {
+  if (incarnation && earlier.incarnation && incarnation !== earlier.incarnation) return true;
+  return (
+    (stream?.since !== undefined && stream.id !== earlier.stream?.id) || (earlier.epoch < forcedIn && forcedIn <= epoch)
+  );
 }
 
 function comparePositions(one: CopySummary, other: CopySummary): number | undefined {

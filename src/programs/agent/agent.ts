@@ -13,6 +13,7 @@ import { SettingsGuard } from './config/settings-guard.js';
 import { ExporterPasswords } from './credentials/exporter-passwords.js';
 import { PasswordRotation, rotatablePasswords } from './credentials/password-rotation.js';
 import { UserPasswordRotation } from './credentials/user-password-rotation.js';
+import { replicaLogin } from './election/decide/replica-login.js';
 import { OverrideRequest, overridePath } from './election/override-request.js';
 import { PromotionRequest } from './election/promotion-request.js';
 import { RoleChanger } from './election/role-changer.js';
@@ -20,6 +21,7 @@ import { takeSwitchoverRequest } from './election/switchover-request.js';
 import { Engines } from './engine/engines.js';
 import { ExitWatch } from './engine/exit-watch.js';
 import { Lifecycle } from './engine/lifecycle.js';
+import { LocalServer } from './engine/local-server.js';
 import type { RespQuery } from './engine/resp-connection.js';
 import { RestartSnapshot } from './engine/restart-snapshot.js';
 import { SnapshotConversion } from './engine/snapshot-conversion.js';
@@ -110,6 +112,7 @@ export class Agent implements DriverHost {
   private readonly lifecycle: Lifecycle;
   private readonly executor: Executor;
   private readonly restartSnapshot: RestartSnapshot;
+  private readonly roles: RoleChanger;
   private readonly guard: DataGuard;
   private readonly receivedRecorder: ReceivedRecorder;
   private readonly recordFile: RecordFile;
@@ -162,11 +165,7 @@ export class Agent implements DriverHost {
     this.driver = new Driver({ host: this, plan, transport: this.transport, observed, savedMemory, incarnation });
     const { peers, results } = this.driver;
     const orders = new SentinelOrders(context, sentinels, peers.sentinels, observed.agentId);
-    const roles = new RoleChanger(
-      context,
-      () => this.observed.epochRecord?.term.epoch ?? 0,
-      () => plan.strict && this.observed.epochRecord?.term.ancestry === undefined,
-    );
+    this.roles = new RoleChanger(context, () => replicaLogin(this.observed));
     this.peerNetwork = this.createPeerNetwork();
     const engines = new Engines(
       context,
@@ -179,13 +178,15 @@ export class Agent implements DriverHost {
     this.promotionRequest = new PromotionRequest(settings.runDir, log);
     this.overrideRequest = new OverrideRequest(settings, log, () => this.dropStagedFiles());
     this.receivedRecorder = new ReceivedRecorder(context, servers);
-    this.guard = new DataGuard(
-      settings.dataDir,
-      () => this.observed,
+    this.guard = new DataGuard({
+      dataDir: settings.dataDir,
+      snapshots: settings.snapshots,
+      server: new LocalServer(context, servers),
+      observed: () => this.observed,
       log,
-      (job) => this.executor.enqueueWrite('delete-copy', job),
-      () => this.memory.member.report?.isPreparing === true,
-    );
+      enqueue: (job) => this.executor.enqueueWrite('delete-copy', job),
+      isChosen: () => this.memory.member.report?.isPreparing === true,
+    });
     this.executor = new Executor(
       context,
       servers,
@@ -193,7 +194,7 @@ export class Agent implements DriverHost {
       engines,
       facts,
       results,
-      roles,
+      this.roles,
       () => this.lifecycle.readData(),
       (server) => peers.expireServer(server),
       this.restartSnapshot,
@@ -410,6 +411,8 @@ export class Agent implements DriverHost {
     const admitsReplicas = kind === 'leader' || (kind === 'follower' && !observed.plan.strict);
     if (passwords !== this.rolePasswords && admitsReplicas) this.driver.reapply('role');
     this.rolePasswords = passwords;
+    if (kind === 'follower' && !runningInfo(observed)?.linkUp && this.roles.isLoginOutdated)
+      this.driver.reapply('role');
     observed.wallClockOffset = this.clock.wallClockOffset() ?? observed.wallClockOffset;
     observed.sentinelCpu = this.transport.sentinels.cpu;
     observed.data = this.lifecycle.data;
@@ -444,7 +447,7 @@ export class Agent implements DriverHost {
   }
 
   publish(report: AgentReport): void {
-    this.peerNetwork.publish(report);
+    this.peerNetwork.publish({ ...report, admitsLineage: true });
   }
 
   persist(saved: SavedMemory, observed: ObservedState): void {
@@ -454,6 +457,7 @@ export class Agent implements DriverHost {
   log(event: AgentEvent): void {
     this.context.log(event);
     this.counters.count(event);
+    if (event.name === 'order-accepted' && event.fields.order === 'replace') this.guard.allowReplacement();
   }
 
   decided(): void {

@@ -32,7 +32,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
   const orders = new SentinelOrders(context, transport.sentinels, peers.sentinels, 'agent');
   const facts = new VolumeFacts(context.settings.dataDir);
   const expire = (server: string) => peers.expireServer(server);
-  const roles = new RoleChanger(context, () => 1);
+  const roles = new RoleChanger(context, () => ({ epoch: 1 }));
   const actor = new Executor(
     context,
     transport.servers,
@@ -44,7 +44,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
     async () => {},
     expire,
     { request: async () => {} },
-    { beforeStart: async () => {}, beforeDiscard: async () => {} },
+    { beforeStart: async () => {}, beforeDiscard: async () => {}, beforeImport: async () => {} },
   );
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);

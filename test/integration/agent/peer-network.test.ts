@@ -127,6 +127,7 @@ describe('an agent closes the connection', () => {
     ['its own ordinal', {}, report(0)],
     ['an epoch that is no safe integer', {}, { ...report(1), ballot: ballotOf(2 ** 53) }],
     ['a ballot for which no Sentinel can vote', {}, { ...report(1), ballot: ballotOf(2e15) }],
+    ['a ballot that would use up the last epochs', {}, { ...report(1), ballot: ballotOf(1e15 - 2) }],
     ['a term for which no Sentinel can vote', {}, { ...report(1, 2e15), ballot: ballotOf(5) }],
     ['an impossible number of servers', {}, { ...report(1), ballot: ballotOf(6, { sizes: [2e9] }) }],
     ['an incomplete report', {}, { ordinal: 1 } as AgentReport],

@@ -17,7 +17,7 @@ import { testContext } from '../../support/agent/test-context.js';
 import { until } from '../../support/agent/wait.js';
 
 /** Starts a sealed server with the configuration that an agent renders. */
-async function member(engine: string, strict = true, topology = 'cache') {
+async function member(engine: string, strict = true, topology = 'cache', lineage = 'own') {
   const me = freshAddress();
   const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, STRICT: strict ? 'yes' : 'no' });
   const { settings, accounts, passwords } = context;
@@ -30,7 +30,7 @@ async function member(engine: string, strict = true, topology = 'cache') {
   writeFileSync(config, redisConf({ ...place, template, auth, busyReplyMs: 1000, login: { password: PASSWORD } }));
   const server = await startServer({ engine, host: me, config });
   let lastTerm = 0;
-  const changer = new RoleChanger(context, () => lastTerm);
+  const changer = new RoleChanger(context, () => ({ epoch: lastTerm, lineage, requiredLineage: lineage }));
   const take = (role: Role, master?: string, wasMaster = false) => {
     if (role.kind !== 'sealed') lastTerm = role.epoch;
     return new Promise((done) => changer.setRole({ do: 'set-role', role, master, wasMaster, number: 1 }, done));
@@ -77,10 +77,14 @@ describe.each(['redis', 'valkey'])('on %s', (engine) => {
     expect(await master.redis('INFO', 'stats')).toContain('sync_full:1\r');
   });
 
-  test.each([true, false])(
-    'a replica cannot log in to another topology with its password (strict: %s)',
-    async (strict) => {
-      const [stranger, replica] = [await member(engine, strict, 'other'), await member(engine, strict)];
+  test.each([
+    [true, 'cache', 'other'],
+    [false, 'cache', 'other'],
+    [false, 'other', 'own'],
+  ])(
+    'a replica cannot log in to another data set with its password (strict: %s, name: %s, lineage: %s)',
+    async (strict, name, lineage) => {
+      const [stranger, replica] = [await member(engine, strict, name, lineage), await member(engine, strict)];
       await stranger.lead(1);
       await replica.follow(1, stranger.host);
       await stranger.rejects('/cache');

@@ -89,9 +89,7 @@ test(
     expect(await podOf(b).ask('ACL', 'USERS')).toEqual([
       'agent:local',
       'default',
-      expect.stringMatching(/^replica:epoch-/),
-      expect.stringMatching(/^replica:epoch-/),
-      expect.stringMatching(/^replica:epoch-/),
+      ...Array(5).fill(expect.stringMatching(/^replica:epoch-/)),
     ]);
 
     await second.cutOver();

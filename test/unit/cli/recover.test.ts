@@ -37,6 +37,16 @@ it.each<[string, Partial<CopySummary>[], string | undefined]>([
     [at(9, 9), { ...received('a', 1, 1, 5), epoch: 4, damage: 'inside' }],
     '1',
   ],
+  [
+    'a damaged import instead of an earlier one',
+    [received('a', 9, 1, 9), { ...received('b', 1, 2, 5), damage: 'inside' }],
+    '1',
+  ],
+  [
+    'a damaged copy instead of the data that a restore replaced',
+    [at(9, 9, { incarnation: 'a' }), at(1, 5, { incarnation: 'b', epoch: 4, damage: 'inside' })],
+    '1',
+  ],
   ['no foreign volume', [at(9, 9, { lineage: 'other' }), at(2, 2), at(1, 1)], '1'],
   ['nothing if either volume may be foreign', [at(9, 9, { lineage: 'other' }), at(1, 1)], undefined],
 ])('recover recommends %s', (_, copies, expected) => {

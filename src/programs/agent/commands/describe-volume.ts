@@ -103,6 +103,7 @@ async function describeFiles(
     epoch: received?.epoch ?? file?.epoch ?? assumedEpoch,
     stream: received && { id: received.id, offset: received.offset, since: received.since },
     mark: received ? undefined : file,
+    incarnation: readIncarnation(settings.dataDir)?.id,
     forcedIn: record?.term.forcedIn,
     keys: isLoaded ? info.keys : undefined,
     lastWrite: await lastChangeOf(source),

@@ -129,8 +129,10 @@ export async function awaitMaster(settings: AgentSettings, epoch: number, isChos
 /** Makes a read-only topology writable without its mover, bridge or restore Job. */
 export async function endImport(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
   const agent = await observeAgent(settings);
-  const { phase, head = settings.ordinal, attached, load } = agent.incarnation ?? {};
-  if (phase !== 'receiving' || head !== settings.ordinal)
+  const { phase, attached, load } = agent.incarnation ?? {};
+  // The recorded head does not count, because its pod may have returned with another volume.
+  const hasOtherHead = reportsOf(agent).some((one) => one !== agent.own && (one.isLeading || one.isPreparing));
+  if (phase !== 'receiving' || hasOtherHead)
     throw refusal('the topology is changing its head or its phase. Run the command again.');
   if (attached) {
     throw refusal(

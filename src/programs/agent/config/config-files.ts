@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { fillTemplate, type PlaceholderValues } from '../../../contract/config-template.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
+import { epochLimit } from '../protocol/state.js';
 import type { MemberAddress, SentinelEpochs } from '../state/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 
@@ -127,7 +128,7 @@ export function readSentinelConf(text: string | undefined, masterName: string): 
 }
 
 function epochOf(word: string | undefined): number {
-  return word !== undefined && /^\d{1,15}$/.test(word) ? Number(word) : 0;
+  return word !== undefined && /^\d+$/.test(word) && Number(word) < epochLimit(Date.now()) ? Number(word) : 0;
 }
 
 export interface ActivePasswords {

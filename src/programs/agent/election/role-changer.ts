@@ -11,6 +11,7 @@ import { serverLink } from '../engine/server-connections.js';
 import type { Role } from '../protocol/state.js';
 import type { OrderResult } from '../state/observed-state.js';
 import type { Order } from '../state/orders.js';
+import type { ReplicaLogin } from './decide/replica-login.js';
 
 /** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
 const LOCAL_USER = 'agent:local';
@@ -47,15 +48,13 @@ function formerReplicaUser(epoch: number): string {
  */
 export class RoleChanger {
   private readonly link: Link;
+  /** The number of changes that were ordered. A change that waits is dropped if a later one arrives. */
+  private changes = 0;
+  private usedLogin?: ReplicaLogin;
 
-  /**
-   * @param lastTerm returns the epoch of the last term that the server has joined
-   * @param hasFormerMaster returns whether an agent of the previous version has begun that term
-   */
   constructor(
     private readonly context: AgentContext,
-    private readonly lastTerm: () => number,
-    private readonly hasFormerMaster = () => false,
+    private readonly currentLogin: () => ReplicaLogin,
   ) {
     const { local, runDir } = context.settings;
     this.link = new Link({
@@ -71,21 +70,33 @@ export class RoleChanger {
     });
   }
 
+  /** Whether a report has shown that the master needs another login than the one that the replica was given. */
+  get isLoginOutdated(): boolean {
+    const [used, { epoch, requiredLineage, hasFormerMaster }] = [this.usedLogin, this.currentLogin()];
+    return (
+      used?.epoch === epoch && (used.requiredLineage !== requiredLineage || used.hasFormerMaster !== hasFormerMaster)
+    );
+  }
+
   setRole({ role, master, wasMaster }: Extract<Order, { do: 'set-role' }>, done: (result: OrderResult) => void): void {
     const { plan, settings } = this.context;
     const demotion = wasMaster ? [DROP_CLIENTS] : [];
+    const { epoch: lastEpoch } = this.currentLogin();
+    // If other clients may send REPLICAOF, no role may leave the server with a login that another topology accepts.
+    const ownLogin = plan.strict ? [] : [this.login({ epoch: lastEpoch })];
+    this.usedLogin = role.kind === 'follower' ? this.currentLogin() : undefined;
     if (role.kind === 'sealed') {
       // Deleting a user also closes its connections.
-      const dropReplicas = ['ACL', 'DELUSER', this.replicaUser(this.lastTerm()), formerReplicaUser(this.lastTerm())];
-      this.send(role.staysMaster ? [dropReplicas] : [dropReplicas, this.detach(), ...demotion], done);
+      const dropReplicas = ['ACL', 'DELUSER', ...this.replicaUsers(lastEpoch), formerReplicaUser(lastEpoch)];
+      this.send(role.staysMaster ? [dropReplicas] : [dropReplicas, ...ownLogin, this.detach(), ...demotion], done);
     } else if (role.kind === 'leader') {
       const asHead = wasMaster ? [this.detach(), DROP_CLIENTS] : [];
       // While the profile is being changed, some replicas use the epoch `any`.
-      const names = [this.replicaUser(role.epoch), this.replicaUser('any'), formerReplicaUser(role.epoch)];
+      const names = [...this.replicaUsers(role.epoch), ...this.replicaUsers('any'), formerReplicaUser(role.epoch)];
       const users = names.map((name) => this.admitReplicas(name));
-      this.send([...users, ...(role.isWritable ? [['REPLICAOF', 'NO', 'ONE']] : asHead)], done);
+      this.send([...users, ...(role.isWritable ? [...ownLogin, ['REPLICAOF', 'NO', 'ONE']] : asHead)], done);
     } else {
-      const users = plan.strict ? [] : [this.admitReplicas(this.replicaUser('any'))];
+      const users = plan.strict ? [] : this.replicaUsers('any').map((name) => this.admitReplicas(name));
       this.send(
         [...users, this.login(role), ['REPLICAOF', master as string, String(settings.redisPort)], ...demotion],
         done,
@@ -93,29 +104,43 @@ export class RoleChanger {
     }
   }
 
-  setFeeder({ feeder }: Extract<Order, { do: 'set-feeder' }>, done: (result: OrderResult) => void): void {
+  /** @param mayAttach resolves with whether the server may connect to a feeder. Detaching never waits. */
+  async setFeeder(
+    { feeder }: Extract<Order, { do: 'set-feeder' }>,
+    mayAttach: () => Promise<boolean>,
+    done: (result: OrderResult) => void,
+  ): Promise<void> {
+    if (!feeder) return this.send([this.detach()], done);
+    const change = ++this.changes;
+    if (!(await mayAttach()) || change !== this.changes) return done('refused');
     const { settings, passwords } = this.context;
     const { user = '', password = '' } = loginOf(settings, 'replication', passwords.used);
     const login = ['CONFIG', 'SET', 'masteruser', user, 'masterauth', password];
-    this.send(feeder ? [login, ['REPLICAOF', feeder.host, String(feeder.port)]] : [this.detach()], done);
+    this.send([login, ['REPLICAOF', feeder.host, String(feeder.port)]], done);
   }
 
-  private login({ epoch, isHeld }: Extract<Role, { kind: 'follower' }>): Command {
+  private login({ epoch, isHeld }: Pick<Extract<Role, { kind: 'follower' }>, 'epoch' | 'isHeld'>): Command {
     const { plan, settings, passwords } = this.context;
     const { password = 'none' } = loginOf(settings, 'replication', passwords.used);
-    const own = this.replicaUser(plan.strict ? epoch : 'any');
-    const user = this.hasFormerMaster() ? formerReplicaUser(epoch) : own;
+    const { requiredLineage, hasFormerMaster } = this.currentLogin();
+    const own = this.replicaUser(plan.strict ? epoch : 'any', requiredLineage);
+    const user = hasFormerMaster ? formerReplicaUser(epoch) : own;
     return ['CONFIG', 'SET', 'masteruser', isHeld ? HELD_USER : user, 'masterauth', password];
   }
 
   /**
    * Returns the ACL user with which replicas log in during one epoch. Only that epoch's master has this user (rule 5).
    * If the Sentinels may promote, replicas use the epoch `any`, which all servers of the topology accept.
-   * The topology's name keeps a replica from copying another topology that has the same password.
+   * The lineage keeps a replica from copying another data set, even one with the same name and password.
    */
-  private replicaUser(epoch: number | 'any'): string {
+  private replicaUser(epoch: number | 'any', lineage?: string): string {
     const { namespace, topology } = this.context.settings;
-    return `replica:epoch-${epoch}:${namespace}/${topology}`;
+    return `replica:epoch-${epoch}:${namespace}/${topology}${lineage ? `:${lineage}` : ''}`;
+  }
+
+  /** Returns the users for the replicas of this server's lineage, and for those that require none. */
+  private replicaUsers(epoch: number | 'any'): string[] {
+    return [this.replicaUser(epoch, this.currentLogin().lineage), this.replicaUser(epoch)];
   }
 
   private detach(): Command {
@@ -133,6 +158,7 @@ export class RoleChanger {
   }
 
   private send(commands: readonly Command[], done: (result: OrderResult) => void): void {
+    this.changes++;
     // A stalled server may still have an older change in the socket of an earlier connection or agent process.
     const all = [['CLIENT', 'KILL', 'USER', LOCAL_USER, 'SKIPME', 'yes'], EXIT_ON_REJECTION, ...commands];
     void this.link.runAll(all, COMMAND_TIMEOUT_MS).then((isDone) => done(isDone ? 'done' : 'failed'));

@@ -61,11 +61,13 @@ export function serverQueries(
         const replicas = parsed.replicas.map((one) => ({ ...one, address: canonical(one.address) }));
         const fullSyncs = /\nsync_full:(\d+)/.exec(String(reply))?.[1];
         const received = local && /\nslave_read_repl_offset:(\d+)/.exec(String(reply))?.[1];
+        const secondOffset = local && /\nsecond_repl_offset:(\d+)/.exec(String(reply))?.[1];
         const info = {
           ...parsed,
           master: canonical(parsed.master),
           replicas,
           ...(received && { receivedOffset: Number(received) }),
+          ...(secondOffset && { previousEnd: Number(secondOffset) - 1 }),
           ...(fullSyncs && { fullSyncs: Number(fullSyncs) }),
           ...(local && { ...diskState(String(reply), local), keys: keysIn(String(reply)) }),
         };

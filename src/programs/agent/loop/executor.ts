@@ -59,7 +59,7 @@ export class Executor {
     /** Makes the agent poll a server again at once. */
     private readonly expire: (server: MemberAddress) => void,
     private readonly snapshot: Pick<RestartSnapshot, 'request'>,
-    private readonly guard: Pick<DataGuard, 'beforeStart' | 'beforeDiscard'>,
+    private readonly guard: Pick<DataGuard, 'beforeStart' | 'beforeDiscard' | 'beforeImport'>,
   ) {
     this.lease = new Lease(context, results);
     this.diskProbe = new DiskProbe(context.settings.dataDir);
@@ -85,7 +85,12 @@ export class Executor {
     'enable-aof': (order) => this.enqueueWrite(order.do, async () => this.sendToLocal(ENABLE_AOF)),
     'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
     'set-role': (order) => this.roles.setRole(order, (result) => this.finish(order.number, result)),
-    'set-feeder': (order) => this.roles.setFeeder(order, (result) => this.finish(order.number, result)),
+    'set-feeder': (order) =>
+      void this.roles.setFeeder(
+        order,
+        () => this.mayImport(),
+        (result) => this.finish(order.number, result),
+      ),
     'read-position': ({ number }) =>
       void this.writeQueue.then(this.readData).then(
         () => this.results.set(number, 'done'),
@@ -115,6 +120,16 @@ export class Executor {
       throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
     await this.guard.beforeStart();
     await this.engines.startServer(order);
+  }
+
+  private async mayImport(): Promise<boolean> {
+    try {
+      await this.guard.beforeImport();
+      return true;
+    } catch (error) {
+      this.failed('set-feeder', error as Error);
+      return false;
+    }
   }
 
   private async setFact(fact: VolumeFact, holds: boolean): Promise<void> {

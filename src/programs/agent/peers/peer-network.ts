@@ -12,7 +12,7 @@ import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { TlsConnectOptions } from '../../../redis/endpoint.js';
 import { acceptOptionalTls } from '../../runtime/optional-tls.js';
 import { Periodic } from '../loop/drive/periodic.js';
-import { MAX_EPOCH } from '../sentinel/decide/sentinel-votes.js';
+import { epochLimit } from '../protocol/state.js';
 import type { AgentReport } from '../state/observed-state.js';
 import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../state/reports.js';
 
@@ -263,8 +263,8 @@ function parseReport(payload: string, isExpected: (ordinal: number) => boolean):
   const sizes = [size, ...ballot.sizes, ...membership.proposed.map((one) => one.size)];
   const isBelow = (limit: number) => (value: number) => Number.isInteger(value) && value >= 0 && value < limit;
   const settled = membership.settled ?? { size, epoch: 0 };
-  // A promise is never undone, so one epoch for which the Sentinels cannot vote would stop all elections.
-  const hasValidEpochs = [ballot, term, settled].map(({ epoch }) => epoch).every(isBelow(MAX_EPOCH));
+  const epochs = [ballot, term, settled, ...membership.proposed].map(({ epoch }) => epoch);
+  const hasValidEpochs = epochs.every(isBelow(epochLimit(Date.now())));
   if (!hasValidEpochs || ![ordinal, settled.size, ...sizes].every(isBelow(MAX_CONNECTIONS)) || !isExpected(ordinal)) {
     throw new Error('the report is invalid');
   }

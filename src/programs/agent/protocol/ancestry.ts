@@ -27,7 +27,7 @@ export function isInherited({ term, position }: HeldData, next: Term): boolean {
   const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
   if (term.master === undefined || isOtherLineage) return false;
   // The data was compared when the server joined this term.
-  if (next.epoch === term.epoch) return true;
+  if (next.epoch === term.epoch) return isSameTerm(term, next);
   if ((next.forcedIn ?? 0) > term.epoch) return false;
   const own = extentOf(position, position.maxEpoch);
   const ancestor = next.ancestry?.find(({ epoch }) => epoch === own.epoch);
@@ -35,6 +35,14 @@ export function isInherited({ term, position }: HeldData, next: Term): boolean {
   // A running replica has replaced this master. Any other replica that had more of the writes keeps its own files.
   if (position.wasMaster && ancestor.isLive) return true;
   return reaches(ancestor, own);
+}
+
+/** Servers that have lost their volumes can help to elect a second master in an epoch that they have forgotten. */
+function isSameTerm(one: Term, other: Term): boolean {
+  const isComparable = one.ancestry !== undefined && other.ancestry !== undefined;
+  return (
+    one.master === other.master && (!isComparable || JSON.stringify(one.ancestry) === JSON.stringify(other.ancestry))
+  );
 }
 
 function reaches(ancestor: DataExtent, own: DataExtent): boolean {

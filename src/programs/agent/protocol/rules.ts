@@ -199,10 +199,15 @@ export function isRelated({ term }: Report, lineage: string | undefined): boolea
   return lineage === undefined || term.lineage === undefined || term.lineage === lineage;
 }
 
-/** Whether this volume is left over from another topology: a majority of the servers has a master of another lineage. */
-export function isForeign({ term }: EpochRecord, peers: readonly Report[]): boolean {
+/**
+ * Whether this volume is left over from another topology: a majority of the servers has a master of another lineage.
+ * @param own whether this server is a master itself, or has no data
+ */
+export function isForeign({ term }: EpochRecord, peers: readonly Report[], own?: 'leading' | 'empty'): boolean {
   const leader = peers.find((peer) => peer.isLeading && !isRelated(peer, term.lineage));
   if (!leader) return false;
+  // An empty server has only guessed its lineage, and one of two servers is never a majority.
+  if (own === 'empty' || (leader.size === 2 && own !== 'leading')) return true;
   const ordinals = peers.filter((peer) => peer.term.lineage === leader.term.lineage).map(({ ordinal }) => ordinal);
   return isMajority(ordinals, leader.size);
 }

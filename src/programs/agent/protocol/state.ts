@@ -113,6 +113,15 @@ export const NO_COORDINATOR = '';
 
 export const NO_BALLOT: Ballot = { epoch: 0, coordinator: NO_COORDINATOR, isWritable: true, sizes: [] };
 
+/**
+ * Returns the lowest epoch that an agent rejects as forged. A promise is never undone, so a forged epoch just below a fixed
+ * limit would stop all elections. This limit rises faster than elections can use epochs, and has 15 digits for millennia.
+ * @param time in ms since 1970
+ */
+export function epochLimit(time: number): number {
+  return 9e14 + Math.floor(time);
+}
+
 export function isSameBallot(one: Ballot, other: Ballot): boolean {
   return one.epoch === other.epoch && one.coordinator === other.coordinator;
 }

@@ -86,6 +86,8 @@ export interface AgentReport extends Report {
   readonly hasLeftSlowDisk?: true;
   /** Whether an operator has chosen this server as the next master. */
   readonly hasOverride?: true;
+  /** Whether the server has ACL users for the replicas of its lineage. Agents of the previous version create none. */
+  readonly admitsLineage?: true;
 }
 
 /** The state of the replicas, as the master of `epoch` has last reported it. Servers are given by ordinal. */

@@ -19,10 +19,11 @@ export async function keepDump(dataDir: string, file: string): Promise<void> {
 
 /**
  * Keeps the volume's newest data files in a new folder, which is complete if it exists. An earlier copy is never replaced.
+ * @param from the files to keep instead of the newest ones
  * @returns the folder's path, or undefined if there are no data files, or if an earlier copy has the same files
  */
-export async function keepFiles(dataDir: string, name: string): Promise<string | undefined> {
-  const source = await newestSource(dataDir);
+export async function keepFiles(dataDir: string, name: string, from?: DataSource): Promise<string | undefined> {
+  const source = from ?? (await newestSource(dataDir));
   if (!source) return undefined;
   const manifest = readIfExists(join(source.path, MANIFEST));
   const names = source.format === 'snapshot' ? [''] : await disk.readdir(source.path);

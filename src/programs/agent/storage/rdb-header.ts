@@ -9,6 +9,7 @@ export interface RdbHeader {
   readonly writer?: string;
   /** The replication offset at which a snapshot was taken. The base file of an AOF has none. */
   readonly offset?: number;
+  readonly replicationId?: string;
 }
 
 /** How many bytes of an RDB file are read to find its format and the engine that wrote it. */
@@ -22,7 +23,13 @@ export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
   const fields = auxiliaryFields(bytes);
   const [redis, valkey, offset] = ['redis-ver', 'valkey-ver', 'repl-offset'].map((name) => fields.get(name));
   const writer = valkey ? `Valkey ${valkey}` : redis && `Redis ${redis}`;
-  return { magic, version: Number(match[1]), writer, offset: Number(offset) || undefined };
+  return {
+    magic,
+    version: Number(match[1]),
+    writer,
+    offset: Number(offset) || undefined,
+    replicationId: fields.get('repl-id'),
+  };
 }
 
 function auxiliaryFields(bytes: Buffer): Map<string, string> {

@@ -305,7 +305,8 @@ export class DataDirectory {
         const stale = name === SALVAGED_DIR || (!this.persistent && folder === this.dir && name === SNAPSHOT);
         if (!LEFTOVER.test(name) && !stale) continue;
         const path = join(folder, name);
-        const { size } = await disk.stat(path);
+        // The guard may still be finishing its work on the files of the server that has exited.
+        const { size } = await disk.stat(path).catch(() => ({ size: 0 }));
         await disk.rm(path, { recursive: true, force: true });
         removed.push(`${name}(${size})`);
       }

@@ -1,6 +1,7 @@
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { discoveryOf } from '../../../../src/cli/rehearse/view.js';
 import { Connection } from '../../../../src/redis/connection.js';
+import type { Endpoint } from '../../../../src/redis/endpoint.js';
 
 export const KEYS = Array.from({ length: 100 }, (_, index) => `kept:${index}`);
 
@@ -40,7 +41,15 @@ export async function populate(rehearsal: Rehearsal, master: string, keys: numbe
   }
 }
 
-/** Writes `count` new keys, each with its own command, and waits until these replicas have the last one. */
+/** Writes `count` new keys, each with its own command. */
+export async function setKeys(server: Endpoint, prefix: string, count: number): Promise<void> {
+  const connection = Connection.open(server);
+  const set = (_: unknown, index: number) =>
+    connection.send(['SET', `${prefix}:${index + 1}`, 'x'.repeat(100)], 30_000);
+  await Promise.all(Array.from({ length: count }, set)).finally(() => connection.close());
+}
+
+/** Writes `count` new keys, and waits until these replicas have the last one. */
 export async function addKeys(
   rehearsal: Rehearsal,
   master: string,
@@ -49,12 +58,7 @@ export async function addKeys(
   replicas: readonly string[] = [],
 ): Promise<void> {
   const { endpoints, view } = rehearsal;
-  const connection = Connection.open(
-    discoveryOf(endpoints, 5000).server(endpoints.addressOf(master), endpoints.redisPort),
-  );
-  const set = (_: unknown, index: number) =>
-    connection.send(['SET', `${prefix}:${index + 1}`, 'x'.repeat(100)], 30_000);
-  await Promise.all(Array.from({ length: count }, set)).finally(() => connection.close());
+  await setKeys(discoveryOf(endpoints, 5000).server(endpoints.addressOf(master), endpoints.redisPort), prefix, count);
   for (const pod of [master, ...replicas])
     await rehearsal.until(async () => (await view.redis(pod, 'EXISTS', `${prefix}:${count}`)) === 1, `${pod} lags`);
 }

@@ -65,3 +65,14 @@ export function keyCounts(rehearsal: Rehearsal) {
     rehearsal.servers.map(async (pod) => keysIn(String(await rehearsal.view.redis(pod, 'INFO', 'keyspace')))),
   );
 }
+
+/** Waits until every server has this number of keys, and is not rewriting its files. */
+export async function untilStored(rehearsal: Rehearsal, keys: number): Promise<void> {
+  for (const pod of rehearsal.servers) {
+    const isStored = async () => {
+      const info = String(await rehearsal.view.redis(pod, 'INFO', 'persistence', 'keyspace'));
+      return keysIn(info) === keys && !/^(aof_rewrite_in_progress|aof_rewrite_scheduled|loading):1/m.test(info);
+    };
+    await rehearsal.until(isStored, `${pod} has not stored ${keys} keys`, { everyMs: 100 });
+  }
+}

@@ -72,14 +72,7 @@ export function memberOf(observed: ObservedState, memory: Pick<MemberMemory, 'ba
   const { plan, agents, epochRecord: record } = observed;
   if (!record) return undefined;
   const peers = peerReports(observed);
-  if (
-    peers.length < agents.size &&
-    isForeign(
-      record,
-      [...agents.values()].map(({ report }) => report),
-    )
-  )
-    return undefined;
+  if (peers.length < agents.size && hasForeignVolume(observed, record)) return undefined;
   const own = memory.ballot.epoch > record.promised.epoch ? memory.ballot : record.promised;
   // If the Sentinels may promote, a ballot without a coordinator stands for their failover. Sealing the server for such
   // a ballot would depose the new master, so each agent adopts that failover directly from the Sentinels.
@@ -88,6 +81,15 @@ export function memberOf(observed: ObservedState, memory: Pick<MemberMemory, 'ba
   const hasChoice = (one: Pick<MemberMemory, 'ballot' | 'choice'>) => one.choice && isSameBallot(one.ballot, ballot);
   const choice = hasChoice(memory) ? memory.choice : peers.find(hasChoice)?.choice;
   return { ordinal: plan.ordinal, size: plan.servers.length, record, ballot, choice, peers };
+}
+
+function hasForeignVolume(observed: ObservedState, record: EpochRecord): boolean {
+  const { plan, agents, server } = observed;
+  const reports = [...agents.values()].map(({ report }) => report);
+  if (record.term.master === plan.ordinal && record.joinedWith?.run === server.run)
+    return isForeign(record, reports, 'leading');
+  const isEmpty = !storedData(observed) && (server.state === 'waiting' || runningInfo(observed)?.keys === 0);
+  return isForeign(record, reports, isEmpty ? 'empty' : undefined);
 }
 
 /** Advances the protocol by one step: writes the next record, sets the server's role, and updates the report. */

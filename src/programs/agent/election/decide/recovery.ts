@@ -5,7 +5,7 @@ import { ancestryOf } from '../../protocol/ancestry.js';
 import { FIRST_EPOCH, memoryPosition, storedPosition, syncedId } from '../../protocol/local-position.js';
 import { type Member, missingForRecovery, recover } from '../../protocol/rules.js';
 import { type EpochRecord, NO_BALLOT, NO_COORDINATOR } from '../../protocol/state.js';
-import { MAX_EPOCH } from '../../sentinel/decide/sentinel-votes.js';
+import { epochLimitOf } from '../../sentinel/decide/sentinel-votes.js';
 import { event } from '../../state/events.js';
 import type { ObservedState } from '../../state/observed-state.js';
 import { idle, type Order, type Step } from '../../state/orders.js';
@@ -106,7 +106,7 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   if (plan.strict || !isWritable(observed)) return NOTHING_TO_ADOPT;
   const reported = reportedMaster(observed, since);
   const master = ordinalOf(observed, reported.master);
-  if (!isNewer(reported.epoch) || reported.epoch >= MAX_EPOCH || master === undefined) {
+  if (!isNewer(reported.epoch) || reported.epoch >= epochLimitOf(observed) || master === undefined) {
     return freshView(observed.sentinels.get(plan.nearest), since) ? NOTHING_TO_ADOPT : ASK_SENTINELS;
   }
   const needs = { sentinels: 100, servers: 100, own: 100 };
@@ -119,7 +119,8 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   const isJoinedByPeer =
     master !== plan.ordinal && member.peers.some(({ term }) => term.epoch === epoch && term.master === master);
   const isDeserted = reported.votes >= majority(plan.sentinels.length) && haveReplicasLeft(observed, address);
-  if (!isConfirmed && !isJoinedByPeer && !isDeserted)
+  // A new volume must not take over an old term from a peer, because it would then pass for a witness of that term.
+  if (!isConfirmed && (hasNoTerm || !isJoinedByPeer) && !isDeserted)
     return idle(undefined, `the Sentinels report ${address} as master`, needs);
   const [info, run] = [runningInfo(observed), server.run];
   if (server.state === 'running' && !info) return idle(undefined, 'querying the local server', needs);
@@ -135,7 +136,9 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
         }
       : undefined;
   const position = master === plan.ordinal ? joinedWith?.position : undefined;
-  const ancestry = position && ancestryOf({ term: record.term, position });
+  // The writes that the server has accepted since its promotion are not those of the replaced master.
+  const stream = position?.stream && { ...position.stream, offset: info?.previousEnd ?? position.stream.offset };
+  const ancestry = position && ancestryOf({ term: record.term, position: { ...position, stream } });
   const term = { epoch, master, isWritable: true, startOffset: 0, lineage: record.term.lineage, ancestry };
   return idle({ ...record, promised: { ...NO_BALLOT, epoch }, term, joinedWith }, `adopting the master ${address}`);
 }

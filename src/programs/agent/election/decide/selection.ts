@@ -11,6 +11,7 @@ import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } fr
 import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
+import { whyUnwitnessed } from './witnesses.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
@@ -61,6 +62,8 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to 2 min, because only that server has the unconfirmed writes |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
+ * | `default` or read-only: all servers have restarted, and at least half of the used volumes are from another topology | Wait |
+ * | `default` or read-only: all servers have restarted, one is missing, and the others are a majority only with a new volume | Wait up to 2 min |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
@@ -219,12 +222,14 @@ function mayBeAhead(
 }
 
 /** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */
-function whyNotBest(observed: ObservedState, { promises, since, best, missing }: Tally): Selection | undefined {
+function whyNotBest(observed: ObservedState, { promises, own, since, best, missing }: Tally): Selection | undefined {
   const { plan, now } = observed;
   const hasMajority = isMajority(
     promises.map(({ ordinal }) => ordinal),
     plan.servers.length,
   );
+  const doubt = !wasInSync(best) && !isRestoring(observed.incarnation?.record) && whyUnwitnessed(observed, own, since);
+  if (doubt) return { waitsFor: doubt };
   // A read-only topology has no Sentinels, so only a majority of promises makes the choice unique.
   if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
   if (!isWritable(observed)) return undefined;
@@ -288,8 +293,9 @@ function waitForSalvage(
     const end = term.master === ordinal ? { ...file, bytes: 0 } : file;
     return !(best.file && compareFiles(best.file, end) >= 0);
   };
-  const hasAllWrites = best.wasMaster && best.repair !== 'shortened';
-  const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWrites && endsLater(promised));
+  const hasAllWritesOf = ({ position }: Promised) =>
+    best.wasMaster && best.repair !== 'shortened' && best.epoch >= position.maxEpoch;
+  const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWritesOf(promised) && endsLater(promised));
   const ahead = promises.filter((promised) => promised.position.isUnreadable && isAhead(promised));
   if (ahead.length === 0) return undefined;
   const servers = nameServers(ahead.map(({ ordinal }) => ordinal).sort());

@@ -1,4 +1,4 @@
-import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { type IncarnationRecord, isRestoring } from '../../../../contract/receiving.js';
 import { newestWriter } from '../../../../contract/writer.js';
 import { event } from '../../state/events.js';
 import type {
@@ -9,6 +9,7 @@ import type {
   ServerInfo,
 } from '../../state/observed-state.js';
 import { idle, type PollNeeds, type Step } from '../../state/orders.js';
+import { peerReports } from '../../state/reports.js';
 
 /** An `ObservedState` in which `incarnation` (the incarnation and the state of any import) is always set. */
 export type ReceivingState = ObservedState & {
@@ -155,7 +156,8 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   const promoted = [...incarnation.peers.values()].map((report) => report.record).filter(isPastReceiving);
   // A peer's promotion counts only if the peer has the same ID, because its volume may be left over from another data
   // set. The exception is when all other members are promoted, because the ID may have changed since the promotion.
-  const isUnanimous = promoted.length === otherMembers(plan).length;
+  const isUnanimous =
+    promoted.length === otherMembers(plan).length && plan.servers.some((_, at) => isOwnServer(observed, at));
   const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
   if (promotedPeer) return save(withPromotionOf(observed, record, promotedPeer), 'peer-is-active');
   const head = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record;
@@ -172,8 +174,34 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
 function joinFirstServer(observed: ReceivingState, record: IncarnationRecord): Step<undefined> | undefined {
   const head = observed.incarnation.peers.get(observed.plan.servers[0] as string)?.record;
   if (head?.id === undefined || head.id === record.id || unconfirmedMembers(observed).length > 0) return undefined;
+  if (record.phase !== 'new' && head.phase !== 'new' && !isOwnServer(observed, 0)) return undefined;
   const [load, writer] = [head.load ?? record.load, newestWriter([head, record])];
   return save({ phase: 'receiving', id: head.id, load, hasReceived: true, writer }, 'joining-server-0');
+}
+
+/** Whether another server has reported a term of this volume's lineage, or this volume has no data set to defend. */
+function isOwnServer(observed: ReceivingState, ordinal: number): boolean {
+  const { lineage, master } = observed.epochRecord?.term ?? {};
+  if (lineage === undefined || master === undefined) return true;
+  return peerReports(observed).some((report) => report.ordinal === ordinal && report.term.master !== undefined);
+}
+
+/**
+ * Gives a server without data the phase and incarnation of the master or head that it is about to follow. Its own record may be from
+ * another topology, or be copied from a peer whose volume was.
+ */
+export function adoptLeaderRecord(observed: ReceivingState): Step<undefined> {
+  const { incarnation, epochRecord, data } = observed;
+  const leader = peerReports(observed).find(({ isLeading }) => isLeading);
+  const [own, record] = [incarnation.record, leader && incarnation.peers.get(leader.address)?.record];
+  const isBlank = !data.there && epochRecord !== undefined && epochRecord.term.master === undefined;
+  const noAction = idle(undefined, 'the volume keeps its record');
+  if (!isBlank || incarnation.isSaving || !own?.id || !record?.id || own.id === record.id) return noAction;
+  if (isRestoring(own) || isRestoring(record)) return noAction;
+  if (record.phase === 'active') return own.phase === 'active' ? noAction : save(record, 'joining-the-master');
+  // A promotion spreads by its own rules, once the IDs are equal.
+  const writer = record.phase === 'receiving' ? record.writer : undefined;
+  return save({ phase: 'receiving', id: record.id, load: record.load, writer, hasReceived: true }, 'joining-the-head');
 }
 
 function wait(why: string): Step<undefined> {

@@ -9,6 +9,7 @@ import type { Round } from '../../state/round.js';
 import { freshInfo, localServer, runningInfo } from '../../state/views.js';
 import { decideFeederOrder } from './feeder-orders.js';
 import {
+  adoptLeaderRecord,
   decidePhase,
   expectsToReceive,
   isAttached,
@@ -47,6 +48,7 @@ export function decideReceiving(
   const observed = withoutOutdatedPeers(withoutReplacedPeers(unfiltered));
   // Allow one write of the record per round. A second one would be based on the old record, and undo the first.
   const current = () => (round.hasOrdered('save-incarnation') ? whileSaving(observed) : observed);
+  if (!round.hasOrdered('save-incarnation')) round.add('leader-record', adoptLeaderRecord(unfiltered));
   if (mayChange) round.add('writer', decideWriter(current()));
   if (record?.phase === 'promoting') round.add('promotion', decidePromotion(current(), record));
   else if (record?.phase !== 'active') round.add('phase', decidePhase(current()));

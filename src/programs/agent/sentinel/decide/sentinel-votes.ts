@@ -1,3 +1,4 @@
+import { epochLimit } from '../../protocol/state.js';
 import type { ObservedState } from '../../state/observed-state.js';
 import { idle, type Step } from '../../state/orders.js';
 import {
@@ -14,8 +15,10 @@ const VOTE_TIMEOUT_MS = 2000;
 /** How long to wait for the remaining Sentinels once a majority has replied. A live Sentinel replies within this time. */
 const VIEW_TIMEOUT_MS = 150;
 
-/** The highest epoch that an agent takes over from a Sentinel. Only a forged message can produce a higher one. */
-export const MAX_EPOCH = 10 ** 15 - 1;
+/** Returns the lowest epoch that the agent does not take over from a Sentinel now. */
+export function epochLimitOf({ realNow, wallClockOffset = 0 }: ObservedState): number {
+  return epochLimit(realNow + wallClockOffset);
+}
 
 export interface VoteRequest {
   /** The lowest epoch that may still be free. */
@@ -58,7 +61,7 @@ export function requestVotes(
   if (now - since >= VOTE_TIMEOUT_MS) {
     return idle({ ...request, outcome: 'failed' }, describeSentinelShortage(observed, reported.answered));
   }
-  if (Math.max(request.epoch, reported.epoch) >= MAX_EPOCH) {
+  if (Math.max(request.epoch, reported.epoch) >= epochLimitOf(observed)) {
     return idle(
       { ...request, outcome: 'failed' },
       'a Sentinel reports an epoch that only a forged message can produce',

@@ -6,11 +6,12 @@ import type { Position } from '../../../../../src/programs/agent/protocol/positi
 import type { Term } from '../../../../../src/programs/agent/protocol/state.js';
 import type { ObservedAgent } from '../../../../../src/programs/agent/state/observed-state.js';
 import { DataGuard } from '../../../../../src/programs/agent/storage/data-guard.js';
+import { HeldFiles } from '../../../../../src/programs/agent/storage/held-files.js';
 import { FIRST_INCREMENT } from '../../../../../src/programs/agent/storage/volume.js';
 import { checkEveryFault, volumeWith } from '../../../../support/agent/faulty-disk.js';
 import { fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { Scene } from '../support/scene.js';
-import { aofWith, markAt } from './files.js';
+import { aofWith, DUMP, markAt } from './files.js';
 
 const OLD = termOf(3, 0);
 const MASTER = { wasMaster: true };
@@ -37,6 +38,7 @@ it.each<[string, Position, Term, boolean]>([
   ['a server that was behind two elections ago', fileAt(3, 9), wonBy(streamAt(4, 50), wonBy(fileAt(3, 10))), false],
   ['a server that was ahead two elections ago', fileAt(3, 11), wonBy(streamAt(4, 50), wonBy(fileAt(3, 10))), true],
   ['a server of another topology', fileAt(3, 1), { ...wonBy(fileAt(3, 10)), lineage: 'other' }, true],
+  ['a server whose epoch has had a second master', fileAt(3, 1), termOf(3, 2), true],
   ['any server after a manual promotion', fileAt(3, 1), { ...wonBy(fileAt(3, 10)), forcedIn: 4 }, true],
   ['a standby that is behind', received('a', 9), wonBy(received('a', 10)), false],
   ['a standby that is ahead', received('a', 11), wonBy(received('a', 10)), true],
@@ -55,13 +57,16 @@ describe('the guard of a stopped replica', () => {
     const scene = new Scene({ me: 's1' }).serverIs('waiting', 0);
     const observed = { ...scene.observed(), agents, data, epochRecord: recordOf(3, 0) };
     const jobs: Promise<void>[] = [];
-    const guard = new DataGuard(
-      dir,
-      () => observed,
-      () => {},
-      (job) => jobs.push(job()),
-      () => false,
-    );
+    const isStopped = () => Promise.reject(new Error('the server is stopped'));
+    const guard = new DataGuard({
+      dataDir: dir,
+      snapshots: false,
+      server: { info: isStopped, save: isStopped },
+      observed: () => observed,
+      log: () => {},
+      enqueue: (job) => jobs.push(job()),
+      isChosen: () => false,
+    });
     const report = async (term: Term) => {
       agents.set(2, { report: reportOf(2, { ...recordOf(4, 2), term }), receivedAt: 0 });
       guard.review();
@@ -94,6 +99,29 @@ describe('the guard of a stopped replica', () => {
     await report(term);
     expect(copiesIn(dir)).toHaveLength(copies);
   });
+
+  it('never loses the held files that a sync replaced while the agent was down, whichever file call fails', () =>
+    checkEveryFault(
+      { ...aofWith(markAt(20), 'held'), 'redis/dump.rdb': DUMP },
+      (dir) => guarding(dir).guard.beforeStart(),
+      (dir, isDone) => {
+        const folder = isDone || copiesIn(dir).length > 0 ? 'replaced-in-epoch-3' : 'held';
+        expect(readFileSync(join(dir, 'redis', folder, FIRST_INCREMENT), 'latin1')).toBe(markAt(20));
+      },
+    ));
+
+  it('holds all files or none, whichever file call fails', () =>
+    checkEveryFault(
+      FILES,
+      async (dir) => {
+        const held = new HeldFiles(dir);
+        const note = { term: OLD, id: 'a', offset: 10, awaitsSync: false, isExpendable: false };
+        await held.hold(`${await held.currentVersion()}`, note);
+      },
+      (dir, isDone) => {
+        if (isDone || new HeldFiles(dir).source) expect(readdirSync(join(dir, 'redis/held'))).toHaveLength(4);
+      },
+    ));
 
   it('keeps the same files only once, and never replaces another copy', async () => {
     const dir = volumeWith(FILES);

@@ -3,7 +3,7 @@ import { whyNotForce } from '../../../../../../src/programs/agent/election/decid
 import { selectMaster } from '../../../../../../src/programs/agent/election/decide/selection.js';
 import type { Position } from '../../../../../../src/programs/agent/protocol/position.js';
 import type { AgentReport, ServerInfo } from '../../../../../../src/programs/agent/state/observed-state.js';
-import { ballotOf, fileAt, recordOf, reportOf, streamAt } from '../../../../../support/agent/protocol.js';
+import { ballotOf, fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../../support/agent/protocol.js';
 import { type Mute, Scene, type SceneProps } from '../../support/scene.js';
 
 /** An election that server 1 coordinates. Server 0 was the master. */
@@ -51,6 +51,24 @@ const SHORTENED = { repair: 'shortened', mayHaveLostWrites: true } as const;
 const UNREADABLE = { ...WIPED, isUnreadable: true };
 const GAP = { ...UNREADABLE, file: { epoch: 5, offset: 0, bytes: 5, hasGap: true } };
 const LATE = { afterMs: 600_000 };
+
+it.each<[string, Partial<Election>, string]>([
+  ['a new volume waits for a missing pod', { agents: { 2: { term: termOf(5, undefined) } } }, 'a volume is new'],
+  ['a new volume stops waiting', { ...LATE, agents: { 2: { term: termOf(5, undefined) } } }, 'proves 1'],
+  [
+    'a foreign volume needs an operator',
+    { ...LATE, agents: { 2: { term: termOf(5, 0, { lineage: 'other' }) } } },
+    'different topologies',
+  ],
+])('a restarted master with %s', (_, { agents, afterMs }, outcome) => {
+  const election = { promised: [NONE, MASTER_FILE, WIPED], agents: { ...agents, 1: { term: termOf(5, 1) } }, afterMs };
+  expect(outcomeOf(false, election)).toMatch(outcome);
+});
+
+it('the master of an earlier epoch does not replace the unreadable files of a later one', () => {
+  const promised = [fileAt(4, 99, { wasMaster: true }), GAP, WIPED];
+  expect(outcomeOf(false, { promised, ...LATE })).toMatch('cannot be read');
+});
 
 describe.each([true, false])('with strict: %s, an election', (strict) => {
   it.each<[string, Election, string]>([

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { NO_DATA } from '../../../../../../src/programs/agent/state/position.js';
+import { recordOf, reportOf } from '../../../../../support/agent/protocol.js';
 import {
   ACTIVE,
   allOrders,
@@ -76,7 +77,16 @@ describe('a receiving member', () => {
     ['records the promotion of the head', { peers: [PROMOTING] }, ['save active A old complete']],
     ['learns of the promotion from any peer', { peers: [undefined, ACTIVE] }, ['save active A old complete']],
     ['is not promoted by a volume of another incarnation', { peers: [FOREIGN, RECEIVING] }, []],
-    ['is promoted by all peers although the ID has changed', { peers: [FOREIGN, FOREIGN] }, ['save active A']],
+    [
+      'is promoted by all peers although the ID has changed',
+      {
+        peers: [FOREIGN, FOREIGN],
+        observed: { agents: new Map([[0, { report: reportOf(0, recordOf(EPOCH, 0)), receivedAt: 0 }]]) },
+      },
+      ['save active A'],
+    ],
+    ['is not promoted by peers that may be from another topology', { peers: [FOREIGN, FOREIGN] }, []],
+    ['keeps its ID if server 0 may be from another topology', { peers: [{ ...RECEIVING, id: 'B' }, RECEIVING] }, []],
     [
       'keeps its load record if the head lost its volume',
       { record: COMPLETE, peers: [PROPOSED, COMPLETE] },

@@ -1,0 +1,28 @@
+// After a full outage, a volume cannot show that its data is still current: the topology may have replaced that data while
+// the pod was down. Only the other volumes of the same data set can, and an empty or foreign volume is no such witness.
+
+import { isRelated } from '../../protocol/rules.js';
+import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import { MANUAL_PROMOTION, nameServers } from '../../state/reports.js';
+import { majority } from '../../state/views.js';
+
+/**
+ * Returns why restarted servers must not elect a master yet, or undefined if they may.
+ * @param since the time since which the servers have been sealed
+ */
+export function whyUnwitnessed(observed: ObservedState, own: AgentReport, since: number): string | undefined {
+  const { plan, agents, now } = observed;
+  if (plan.whenEmpty === 'start' || own.term.lineage === undefined) return undefined;
+  const reports = [own, ...[...agents.values()].map(({ report }) => report)];
+  const used = reports.filter(({ term }) => term.master !== undefined);
+  const isOwn = (report: AgentReport) => isRelated(report, own.term.lineage);
+  const withData = used.filter(({ position }) => position?.epoch !== 0 || position.isUnreadable);
+  const strangers = withData.filter((report) => !isOwn(report)).map(({ ordinal }) => ordinal);
+  if (strangers.length > 0 && strangers.length >= withData.length / 2)
+    return `this volume and that of ${nameServers(strangers.sort())} are from different topologies. ${MANUAL_PROMOTION}`;
+  const witnesses = used.filter(isOwn).length;
+  const missing = [...plan.servers.keys()].filter((ordinal) => !reports.some((one) => one.ordinal === ordinal));
+  const isWitnessed = witnesses === reports.length || witnesses >= majority(plan.servers.length);
+  if (isWitnessed || missing.length === 0 || now - since >= plan.whenAbandonedAfter) return undefined;
+  return `a volume is new, and ${nameServers(missing)} may have newer data. Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
+}
