@@ -16,16 +16,16 @@ async function trialOf(fault: string): Promise<TrialFigures> {
   return trials[0] as TrialFigures;
 }
 
-it("plain Sentinel has the profile's persistence, write safety and timeouts", { tags: ['slow'] }, () => {
+it("plain Sentinel has the profile's persistence, write safety and timeouts", { tags: 'slow' }, () => {
   const manifest = new RehearsedManifest(plainStrict());
   expect(manifest.declared('REDIS_SETTINGS', '')).toMatch(/appendfsync always.*min-replicas-to-write 1/s);
   expect(manifest.declared('SENTINEL_SETTINGS', '')).toContain('down-after-milliseconds mymaster 3000');
 });
 
-it('plain Sentinel loses no write in a planned restart', { tags: ['slow'] }, async () => {
+it('plain Sentinel loses no write in a planned restart', { tags: 'slow' }, async () => {
   expect((await trialOf('restart')).lost).toBe(0);
 });
 
-it('a trial counts the writes that an empty master has wiped', { tags: ['long'] }, async () => {
+it('a trial counts the writes that an empty master has wiped', { tags: 'long' }, async () => {
   expect((await trialOf('empty')).lost).toBeGreaterThan(0);
 });

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../src/cli/shared/kubernetes.js';
 import { synthesizeWith } from '../../test/support/checkout.js';
@@ -18,7 +20,8 @@ export function systemsOf(profiles: readonly string[], memory: string, baseline?
   const add = (name: string, checkout: string, profile: string, convert = (objects: KubeObject[]) => objects) =>
     systems.set(name, {
       name,
-      commit: testedCommit(checkout),
+      // An exported copy has no Git history.
+      commit: existsSync(join(checkout, '.git')) ? testedCommit(checkout) : 'unknown',
       objects: convert(synthesizeWith(checkout, { profile, memory })),
     });
   for (const profile of profiles) {
