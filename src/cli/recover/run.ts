@@ -54,7 +54,7 @@ async function recover(recovery: Recovery): Promise<string> {
   if (isReadOnly(best) && !options.writable && use === undefined)
     return `${best?.volume?.data ? `${advise(recovery).text}\n` : ''}${READ_ONLY}`;
   const { isClear, text } = advise(recovery);
-  if (options.check) return text;
+  if (options.check) return `${text}\nNothing was done. To promote a server, remove --check.`;
   if (use === undefined && !isClear) throw new Error(`Nothing was done. ${text}`);
   if (use !== undefined && seen !== state)
     throw new Error(`Nothing was done, because the state is no longer ${seen}. ${text}`);
