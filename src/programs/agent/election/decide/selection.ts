@@ -41,7 +41,7 @@ interface Tally extends SelectionInput {
   readonly best: Promised;
   /** The servers that have not promised. */
   readonly missing: readonly number[];
-  /** Those missing servers that the election has not passed over. */
+  /** The missing servers that the election has not passed over. */
   readonly expected: readonly number[];
   readonly lastTerm: Term;
 }
