@@ -11,6 +11,8 @@ async function rewriteAndResetStatistics(master: PlainServer): Promise<void> {
     expect(await master.ask('INFO')).toMatch(/aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/),
   );
   await master.ask('CONFIG', 'RESETSTAT');
+  // A snapshot resets the count of changes. Its time has a resolution of only one second.
+  await master.ask('SAVE');
 }
 
 const CHANGES: Record<string, (master: PlainServer) => Promise<unknown>> = {
@@ -26,7 +28,7 @@ const CHANGES: Record<string, (master: PlainServer) => Promise<unknown>> = {
 
 describe.for(PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')))('a read on $name', (program) => {
   it.for(Object.entries(CHANGES))('waits for an fsync only after %s', async ([, change]) => {
-    const master = await server(program, { config: ['--enable-debug-command', 'yes'] });
+    const master = await server(program, { config: ['--enable-debug-command', 'yes', '--hz', '100'] });
     const replica = await replicaOf(master, PEER_A);
     await master.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
     await master.ask('SET', 'expiring', 'old', 'PX', '100');

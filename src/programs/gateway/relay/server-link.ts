@@ -16,7 +16,7 @@ import {
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 const INFO = ['INFO', 'replication'];
-const INFO_WITH_FILE = [...INFO, 'persistence'];
+const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
   /^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
 const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
@@ -141,18 +141,20 @@ function viewOf(outcome: Outcome): ReplicationView | Failure {
 
 /**
  * The file only grows between two rewrites, so its size and the number of rewrites identify its content. `CONFIG
- * RESETSTAT` resets that number, so the version also has the count of changes, which only a snapshot resets.
+ * RESETSTAT` resets that number, and a snapshot resets the count of changes. The version therefore also has the CPU time
+ * of the server's child processes, which each rewrite increases and no command resets.
  */
 function fileVersionOf(info: string): string | undefined {
   const field = (name: string) => {
     const start = info.indexOf(`\n${name}:`);
-    return start < 0 ? NaN : Number.parseInt(info.slice(start + name.length + 2), 10);
+    return start < 0 ? NaN : Number.parseFloat(info.slice(start + name.length + 2));
   };
   if (field('aof_enabled') !== 1 || field('aof_rewrite_in_progress') !== 0 || field('aof_rewrite_scheduled') !== 0)
     return undefined;
   const parts = [
     field('aof_current_size') + field('aof_buffer_length'),
     ...['aof_rewrites', 'rdb_changes_since_last_save', 'rdb_last_save_time'].map(field),
+    field('used_cpu_sys_children') + field('used_cpu_user_children'),
   ];
   return parts.includes(NaN) ? undefined : parts.join();
 }
