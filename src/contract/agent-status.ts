@@ -201,6 +201,8 @@ export interface ServerInfo {
   readonly isOnDisk?: boolean;
   /** Whether the server should write an AOF but does not, as during a full sync. Only set for the agent's own server. */
   readonly hasStoppedAof?: boolean;
+  /** A counter that changes with each AOF rewrite and each finished snapshot. Only set for the agent's own server. */
+  readonly fileWrites?: number;
   /** Whether the last AOF rewrite has failed. Only set for the agent's own server. */
   readonly hasRewriteFailed?: true;
   /** The number of full syncs that the server has begun to send. Only set for a master in another pod. */

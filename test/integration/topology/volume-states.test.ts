@@ -29,8 +29,7 @@ const START_DELAYS_MS = [0, 0, 1000, 6000];
 /** How long the operator waits for an election after the last pod has started. */
 const ELECTION_WAIT_MS = 5000;
 const CASE_TIMEOUT_MS = 90_000;
-/** A case mostly waits. */
-const CONCURRENT_CASES = 2 * availableParallelism();
+const CONCURRENT_CASES = availableParallelism() + 1;
 
 /** Makes every election choose the worst server, and consider that choice proven. */
 const REVERSED_RANKING = {

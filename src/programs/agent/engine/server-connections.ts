@@ -67,6 +67,7 @@ export function serverQueries(
           master: canonical(parsed.master),
           replicas,
           ...(received && { receivedOffset: Number(received) }),
+          ...(local && { fileWrites: fileWritesIn(String(reply)) }),
           ...(secondOffset && { previousEnd: Number(secondOffset) - 1 }),
           ...(fullSyncs && { fullSyncs: Number(fullSyncs) }),
           ...(local && { ...diskState(String(reply), local), keys: keysIn(String(reply)) }),
@@ -78,6 +79,11 @@ export function serverQueries(
       },
     },
   };
+}
+
+function fileWritesIn(info: string): number {
+  const [rewrites, saves] = [/\naof_rewrites:(\d+)/.exec(info)?.[1], /\nrdb_saves:(\d+)/.exec(info)?.[1]];
+  return Number(rewrites ?? 0) + Number(saves ?? 0) - Number(info.includes('\nrdb_bgsave_in_progress:1'));
 }
 
 function diskState(

@@ -19,8 +19,9 @@ import {
 import { HeldFiles } from './held-files.js';
 import { deleteCopy, keepFiles } from './kept-copies.js';
 
-/** The shortest interval between two checks for replaced files, unless the server's term or replication ID changes. */
-const FILE_CHECK_MS = 500;
+/** The interval between two checks for replaced files while INFO shows no change. An idle agent leaves the disk alone. */
+const FILE_CHECK_MS = 60_000;
+const FAILED_CHECK_RETRY_MS = 500;
 
 /** A copy that is deleted if a master of at least `minEpoch` turns out to have its data. */
 interface Precaution {
@@ -57,7 +58,9 @@ export class DataGuard {
   private note?: DataNote;
   /** The replication ID of the data that a user has asked to replace. */
   private discardedId?: string;
-  private checked?: { readonly state: string; readonly at: number };
+  /** Whether files may be held, possibly by an earlier agent process. */
+  private mayHold = true;
+  private checked?: { readonly state: string; readonly dueAt: number };
   /** The work on the held files. It bypasses the volume's queue, so that it never delays an election. */
   private holding?: Promise<unknown>;
 
@@ -139,12 +142,19 @@ export class DataGuard {
     const { now, plan, epochRecord: record } = observed;
     const info = runningInfo(observed);
     if (this.holding || !plan.persistent || !record || !info || !hasStableFiles(info)) return;
-    const state = `${record.term.epoch} ${info.replicationId} ${info.rewriting} ${this.discardedId}`;
-    if (state === this.checked?.state && now - this.checked.at < FILE_CHECK_MS) return;
-    this.checked = { state, at: now };
-    if (!isExposed(observed) && !this.held.source) return;
+    const { id, offset, awaitsSync, isExpendable } = describeData(observed, record, info, this.note);
+    const data = [observed.server.run, record.term.epoch, id, awaitsSync, isExpendable, this.discardedId];
+    const state = [...data, info.rewriting, info.fileWrites, info.linkUp, isExposed(observed)].join();
+    if (state === this.checked?.state && now < this.checked.dueAt) {
+      if (this.note?.id === id && offset > this.note.offset) this.note = { ...this.note, offset };
+      return;
+    }
+    this.checked = { state, dueAt: now + FILE_CHECK_MS };
+    if (!isExposed(observed) && !this.mayHold) return;
     // A failure leaves the earlier files held until the next check, and the volume's conditions report its cause.
-    void Promise.allSettled([this.inTurn(() => this.holdCurrentFiles(info))]);
+    this.inTurn(() => this.holdCurrentFiles(info)).catch(() => {
+      this.checked = { state, dueAt: now + FAILED_CHECK_RETRY_MS };
+    });
   }
 
   /** Judges any replaced files, and holds the current ones. Returns the description of the server's data. */
@@ -170,6 +180,7 @@ export class DataGuard {
     else if (isNew) await held.hold(version, note);
     else if (JSON.stringify({ ...note, offset: old?.offset }) !== JSON.stringify(old)) await held.writeNote(note);
     this.note = note;
+    this.mayHold = held.source !== undefined;
     return note;
   }
 

@@ -21,4 +21,5 @@ for variable in "${variables[@]}"; do
   if [[ $variable == CONFIG_DIR=* ]]; then set -- "${@/"$POD_CONFIG_DIR"/${variable#*=}}"; fi
 done
 if [ "$1" = node ]; then set -- "$NODE_PROGRAM" "${@:2}"; fi
-exec env -i "${variables[@]}" "$@"
+# Linux shares the CPU between sessions, and each container has its own.
+exec setsid --wait env -i "${variables[@]}" "$@"
