@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
+import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { sendOrder } from '../../support/feeder-client.js';
 import { untilLogged } from './support/agent.js';
 import { addKeys, rewrite } from './support/data.js';
@@ -66,3 +67,22 @@ it(
     expect(await keysInKept(`${keptFolders(rehearsal).find((folder) => folder.includes(current))}`)).toBe(200);
   },
 );
+
+it('a master keeps its files if an operator imports other data with REPLICAOF', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const redis = (...command: string[]) => rehearsal.view.redis(master, ...command);
+  const source = await startServer({}, '--repl-diskless-sync-delay', '0');
+  await source.redis('SET', 'foreign', '1');
+  await addKeys(rehearsal, master, 'own', 100, rehearsal.servers);
+  await sleep(CHECK_MS);
+
+  // A running agent interrupts the sync, unless that sync ends between two polls.
+  for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGSTOP');
+  await redis('CONFIG', 'SET', 'masteruser', '', 'masterauth', PASSWORD);
+  await redis('REPLICAOF', source.host, String(PORT));
+  await rehearsal.until(async () => (await redis('DBSIZE')) === 1, 'no full sync');
+  await redis('REPLICAOF', 'NO', 'ONE');
+  for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGCONT');
+  await untilLogged(rehearsal, 'files-kept', [master], 15_000);
+  expect(await keysInKept(`${keptFolders(rehearsal).find((folder) => folder.includes(master))}`)).toBe(100);
+});

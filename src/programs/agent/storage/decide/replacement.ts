@@ -53,14 +53,24 @@ export function judgeReplacement(
   info: ServerInfo,
   old: DataNote,
 ): ReplacementVerdict {
-  const { ordinal } = observed.plan;
+  const { ordinal, me } = observed.plan;
   const { term } = record;
   const { id, offset } = describeData(observed, record, info);
   // A full sync clears the previous ID. Only a partial resync or a promotion sets it.
   const continuesOld = (id === old.id && offset >= old.offset) || info.previousId === old.id;
-  const isStillMaster = info.role === 'master' && term.master === ordinal && term.epoch === old.term.epoch;
-  if (old.isExpendable || continuesOld || isStillMaster) return 'release';
-  if (info.master === addressOf(observed, term.master) && wasGuarded(record, ordinal, old)) return 'release';
+  if (old.isExpendable || continuesOld) return 'release';
+  const isSameTerm = term.epoch === old.term.epoch;
+  if (old.term.master === ordinal) {
+    // The master has been a replica of an unknown server, and has since been promoted or sealed.
+    if (info.role === 'master' ? info.previousEnd !== undefined : info.master === me) return 'keep';
+    // A master also gets a new ID, but no previous one, when it creates or frees its backlog.
+    if (info.role === 'master' && isSameTerm) return 'release';
+  }
+  if (info.master === addressOf(observed, term.master)) {
+    if (wasGuarded(record, ordinal, old)) return 'release';
+    // The data has changed without an election, so the ancestry of a later master proves nothing about the old data.
+    if (isSameTerm && observed.agents.get(term.master ?? -1)?.report.term.epoch === term.epoch) return 'keep';
+  }
   const isFromMember = info.role === 'master' || ordinalOf(observed, info.master) !== undefined;
   return isFromMember && !isHeadOf(old.term, ordinal) ? 'compare' : 'keep';
 }
