@@ -44,6 +44,8 @@ export class Checks {
   private newestConfigEpoch = 0;
   /** The tenures whose master a Sentinel has reported since that master's last election. */
   private readonly announcedTenures = new Set<number>();
+  /** For each tenure whose master the Sentinels have elected again, the value of `newest` at that time. */
+  private readonly reelectedAfter = new Map<number, number>();
   private lastMaster?: { readonly server: SimulatedServer; readonly life: number };
   private readonly masters = new Map<number, SimulatedServer>();
   private readonly currentTenures: MasterTenure[] = [];
@@ -131,6 +133,7 @@ export class Checks {
    */
   promotes(server: SimulatedServer, orderedAt: number): void {
     this.announcedTenures.delete(server.tenure);
+    if (server.role === 'master') this.reelectedAfter.set(server.tenure, this.newest);
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
   }
 
@@ -203,7 +206,8 @@ export class Checks {
 
   /** Records a violation if a later master has accepted a write, and `master` has not been elected again since. */
   private checkReturn({ tenure, name }: SimulatedServer, evidence: string): void {
-    if (tenure >= this.newest || !this.announcedTenures.has(tenure)) return;
+    if (Math.max(tenure, this.reelectedAfter.get(tenure) ?? 0) >= this.newest || !this.announcedTenures.has(tenure))
+      return;
     this.world.violated('a replaced master returned without an election', `${name} was replaced, but ${evidence}`);
   }
 
