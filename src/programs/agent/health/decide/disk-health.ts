@@ -91,6 +91,11 @@ function watchRecordWrites(
   return { ...idle({ samples: [], savingSince, health }, 'writing the record'), again: STALL_MS };
 }
 
+/** Whether the disk needs a test write only at the long interval, and none is in progress. */
+export function isDiskCalm(observed: ObservedState, memory: DiskMemory): boolean {
+  return !observed.plan.persistent || !(memory.pending || isAlert(observed, memory));
+}
+
 function isAlert(observed: ObservedState, { samples, health }: DiskMemory): boolean {
   const { now, confirmPendingSince = now, agents } = observed;
   if (samples.length === 0) return true;

@@ -1,5 +1,8 @@
-import type { ConnectedReplica, MasterView, ServerInfo } from '../../state/observed-state.js';
+import { isDiskCalm } from '../../health/decide/disk-health.js';
+import type { Memory } from '../../state/memory.js';
+import type { ConnectedReplica, MasterView, ObservedState, ServerInfo } from '../../state/observed-state.js';
 import type { PollNeeds } from '../../state/orders.js';
+import { HEARTBEAT_MS, recentReport } from '../../state/reports.js';
 import { receivesFromMaster } from '../../state/views.js';
 
 /** The agent counts as idle (in the steady state) if it needs no polls more often than this. */
@@ -24,6 +27,22 @@ export function isSteadyState(needs: PollNeeds, again: number): boolean {
     if (age !== undefined && age < STEADY_STATE_POLL_MS && kind !== 'confirmed' && kind !== 'lease') return false;
   }
   return true;
+}
+
+/**
+ * Whether this is a healthy replica of a healthy master, so that no timeout is running. Its agent then runs the decision
+ * functions only every few seconds, or when a reply, a report or a file changes.
+ */
+export function isAtRest(observed: ObservedState, { member, disk, clockStep }: Memory): boolean {
+  const { plan, server, sentinels, stopRequestedAt, isGatewayDown, busySince } = observed;
+  const { report } = member;
+  if (!report?.hasCaughtUp || !report.term.isWritable || server.state !== 'running') return false;
+  if (stopRequestedAt !== undefined || busySince !== undefined || isGatewayDown) return false;
+  if (observed.now < (clockStep.behindUntil ?? 0)) return false;
+  const sentinel = sentinels.get(plan.nearest);
+  if (sentinel?.pendingSince !== undefined || sentinel?.view?.epoch !== report.term.epoch) return false;
+  const master = recentReport(observed, report.term.master, 1.2 * HEARTBEAT_MS);
+  return master?.isLeading === true && master.server === 'running' && isDiskCalm(observed, disk);
 }
 
 /** Whether two INFO replies differ only in values that an idle agent ignores, such as offsets and counters. */

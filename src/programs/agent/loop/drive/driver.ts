@@ -9,9 +9,13 @@ import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../..
 import type { Order } from '../../state/orders.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
+import { isAtRest } from '../decide/steady-state.js';
 import { OrderResults } from './order-results.js';
 import { Scheduler } from './scheduler.js';
 import type { Mutable, Transport } from './transport.js';
+
+/** A larger change of the wall clock's offset may be a step, which the decision functions must see at once. */
+const CLOCK_NOISE_MS = 100;
 
 export type MutableObservedState = Mutable<ObservedState>;
 /** The orders that `Driver` passes to its host (the pod or the simulator). It executes the others itself. */
@@ -184,20 +188,31 @@ export class Driver<Query> {
     this.changed();
   }
 
-  /** Runs one pass of the main loop: updates the observed state, runs the decisions, and executes their orders. */
-  runOnce(): void {
+  /**
+   * Runs one pass of the main loop: updates the observed state, runs the decisions, and executes their orders.
+   * @param isRoutine whether only the timer has caused this pass
+   */
+  runOnce(isRoutine = false): void {
     this.isDue = false;
     const { host, decide = realDecide } = this.props;
     const { observed, peers } = this;
     const now = host.clock.now();
     observed.now = now;
     observed.realNow = host.clock.realNow();
+    const { wallClockOffset = 0 } = observed;
     const due = Math.min(host.observe(observed, now), peers.tick(now));
     peers.setLocalProcess(observed.server);
     observed.confirmed = peers.confirmed;
     observed.confirmPendingSince = peers.confirmPendingSince;
     observed.busySince = peers.busySince;
     observed.lease = this.leases.lease;
+    const isClockSteady = Math.abs((observed.wallClockOffset ?? 0) - wallClockOffset) < CLOCK_NOISE_MS;
+    if (isRoutine && isClockSteady && this.mayRest(now)) {
+      this.scheduler.rested(now, due);
+      host.decided();
+      this.poll(now);
+      return;
+    }
     const decision = decide(observed, this.memory);
     this.decision = decision;
     const { report } = decision.memory.member;
@@ -215,6 +230,11 @@ export class Driver<Query> {
     this.scheduler.decided(decision, now, due);
     this.leases.expectWithin(decision.needs.lease, now);
     this.poll(now);
+  }
+
+  private mayRest(now: number): boolean {
+    const isWaiting = this.peers.awaitsLocalReply || now >= this.leases.lateAt;
+    return !isWaiting && this.scheduler.mayRest(now) && isAtRest(this.observed, this.memory);
   }
 
   private execute(order: Order): void {
@@ -260,6 +280,6 @@ export class Driver<Query> {
     this.wakesAt = undefined;
     const now = this.props.host.clock.now();
     if (now < this.leases.lateAt && this.scheduler.onlyPolls(now, this.peers.awaitsLocalReply)) this.poll(now);
-    else this.runOnce();
+    else this.runOnce(true);
   }
 }

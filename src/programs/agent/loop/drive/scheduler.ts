@@ -3,15 +3,20 @@ import type { Decision } from '../decide/agent.js';
 import { isSteadyState } from '../decide/steady-state.js';
 import { MAX_SLEEP_WHILE_PENDING_MS } from './periodic.js';
 
+const PASS_INTERVAL_MS = 1000;
+/** How long the agent of a healthy replica may skip its decision functions. They then run in every fifth pass. */
+const MAX_REST_MS = 4500;
+
 /**
  * Determines when the agent next wakes up, and when it next runs its decision functions. An idle agent only polls. It
- * runs the decision functions when a reply reports a change, and at least once per second. Times are in milliseconds on
+ * runs the decision functions when a reply reports a change, and otherwise once per second, unless it is at rest. Times are in milliseconds on
  * the agent's clock.
  */
 export class Scheduler {
   /** The polls that the decision functions requested when they last ran. */
   needs: PollNeeds = {};
   private steady = false;
+  private decidedAt = Number.NEGATIVE_INFINITY;
   private decideAt = Number.NEGATIVE_INFINITY;
 
   /**
@@ -22,6 +27,17 @@ export class Scheduler {
     this.needs = needs;
     this.steady = isSteadyState(needs, again);
     this.decideAt = Math.min(due, now + again);
+    this.decidedAt = now;
+  }
+
+  /** Whether the last decision is recent enough to stay in force for another pass. */
+  mayRest(now: number): boolean {
+    return this.steady && now - this.decidedAt < MAX_REST_MS;
+  }
+
+  /** Records a pass that has skipped the decision functions, and schedules the next pass. */
+  rested(now: number, due: number): void {
+    this.decideAt = Math.min(due, now + PASS_INTERVAL_MS);
   }
 
   /**
