@@ -38,13 +38,14 @@ export class Checks {
   /** The number of times that a server became master, not counting the first master and re-elections. */
   failovers = 0;
   private newest = 0;
+  private latestTenure = 0;
   private newestEpoch = 0;
   /** The server that accepted the writes of the tenure `newest`. */
   private successor?: SimulatedServer;
   private newestConfigEpoch = 0;
   /** The tenures whose master a Sentinel has reported since that master's last election. */
   private readonly announcedTenures = new Set<number>();
-  /** For each tenure whose master the Sentinels have elected again, the value of `newest` at that time. */
+  /** For each tenure whose master the Sentinels have elected again, the latest tenure at that time. */
   private readonly reelectedAfter = new Map<number, number>();
   private lastMaster?: { readonly server: SimulatedServer; readonly life: number };
   private readonly masters = new Map<number, SimulatedServer>();
@@ -94,6 +95,7 @@ export class Checks {
   }
 
   tenureStarted(server: SimulatedServer, tenure: number): void {
+    this.latestTenure = tenure;
     this.checkEmpty(server);
     // A server whose agent was slow can be promoted after a later election. Such a master confirms nothing.
     const { admittedEpoch = 0 } = server;
@@ -133,7 +135,7 @@ export class Checks {
    */
   promotes(server: SimulatedServer, orderedAt: number): void {
     this.announcedTenures.delete(server.tenure);
-    if (server.role === 'master') this.reelectedAfter.set(server.tenure, this.newest);
+    if (server.role === 'master') this.reelectedAfter.set(server.tenure, this.latestTenure);
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
   }
 
