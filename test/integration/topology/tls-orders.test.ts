@@ -48,15 +48,18 @@ async function receiving(tls: Tls, agent?: string) {
 }
 
 describe.skipIf(!hasOpenssl())('with TLS (needs openssl)', { timeout: 120_000 }, () => {
-  it('a listener sees no signature, and an untrusted agent gets none', async () => {
-    const { order, recorded, trusted } = await receiving(Tls.fromSecret());
-    await expect(order({ ca: new CertificateAuthority().certificate })).rejects.toThrow(/certificate/);
-    expect(await order(trusted)).toMatchObject({ attached: true });
-    expect(recorded()).not.toContain(SIGNATURE_HEADER);
-    // A sender from before an upgrade or a transition still works. This also shows that the listener can see signatures.
-    expect(await order(undefined)).toMatchObject({ attached: true });
-    expect(recorded()).toContain(SIGNATURE_HEADER);
-  });
+  it.each([undefined, 'accept', 'prefer'] as const)(
+    'neither a listener nor an untrusted agent gets a signature (transition: %s)',
+    async (transition) => {
+      const { order, recorded, trusted } = await receiving(Tls.fromSecret(undefined, { transition }));
+      await expect(order({ ca: new CertificateAuthority().certificate })).rejects.toThrow(/certificate/);
+      expect(await order(trusted)).toMatchObject({ attached: true });
+      expect(recorded()).not.toContain(SIGNATURE_HEADER);
+      // A sender from before an upgrade or a transition still works. This also shows that the listener can see signatures.
+      expect(await order(undefined)).toMatchObject({ attached: true });
+      expect(recorded()).toContain(SIGNATURE_HEADER);
+    },
+  );
 
   it('agents agree on the phase with peers that serve only plaintext, but no order is downgraded', async () => {
     const agent = await patchedAgent({
