@@ -10,6 +10,7 @@ import { lagLimit } from '../replication/decide/lag.js';
 import type { WaitTracker } from '../report/log.js';
 import type { Memory } from '../state/memory.js';
 import type { ObservedState, ServerInfo } from '../state/observed-state.js';
+import { isWritable } from '../state/reports.js';
 import { runningInfo } from '../state/views.js';
 import type { DiskUsageGauge } from '../storage/disk-usage.js';
 import type { DualModeListener } from '../tls/dual-mode-listener.js';
@@ -53,6 +54,8 @@ export function createEndpoints(
       const agent = running();
       if (!agent) return { reason: startupReason(), certain: false };
       const reason = whyNotReady(of, agent.observed, agent.memory, clock.now());
+      // A read-only topology runs no Sentinel, so that listener stays closed.
+      if (of === 'sentinel' && !isWritable(agent.observed)) return reason;
       const listener = listeners.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
       return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
     },
