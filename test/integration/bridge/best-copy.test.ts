@@ -84,6 +84,7 @@ it('data that was discarded does not win on a server that missed its replacement
   await east.until('blocked', 'was fenced');
   await expect.poll(async () => (await east.status()).site?.isSettled, SOON).toBe(true);
   await east.rehearsal.crashPod('cache-2');
+  await expect.poll(async () => (await east.status()).peer?.hasMaster, SOON).toBe(true);
   await east.send({ command: 'follow' });
   await untilStored(east, ['cache-0', 'cache-1'], 2101);
   await Promise.all([east.crash(), west.crash()]);
