@@ -11,7 +11,7 @@ import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } fr
 import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
-import { whyUnwitnessed } from './witnesses.js';
+import { whyAmbiguous, whyUnwitnessed } from './witnesses.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
@@ -60,9 +60,9 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | Not `durable`: the master has stopped after a failed switchover, and no other server has its last writes | Wait up to 2 min for that master |
  * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
  * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to 2 min, because only that server has the unconfirmed writes |
+ * | Not `cache`: all servers have restarted, and at least half of the volumes with data are from another topology | Wait |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
- * | `default` or read-only: all servers have restarted, and at least half of the used volumes are from another topology | Wait |
  * | `default` or read-only: all servers have restarted, one is missing, and the others are a majority only with a new volume | Wait up to 2 min |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
@@ -88,6 +88,9 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const tally: Tally = { ...input, ranked, best, missing, expected, lastTerm };
   const wait = waitForPromises(observed, tally) ?? waitForLastMaster(observed, tally);
   if (wait) return wait;
+  // An empty server's promise counts for whichever lineage it has guessed, so a proof does not settle this.
+  const ambiguity = !wasInSync(best) && !isRestoring(observed.incarnation?.record) && whyAmbiguous(observed, own, best);
+  if (ambiguity) return { waitsFor: ambiguity };
   return requiresProof(observed, tally) ? selectWithProof(tally) : selectBestEffort(observed, tally);
 }
 

@@ -6,6 +6,16 @@ import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { MANUAL_PROMOTION, nameServers } from '../../state/reports.js';
 import { majority } from '../../state/views.js';
 
+/** Returns why only an operator can tell whether a restarted candidate has this topology's data, if that is so. */
+export function whyAmbiguous({ plan, agents }: ObservedState, own: AgentReport, best: AgentReport): string | undefined {
+  const withData = [own, ...[...agents.values()].map(({ report }) => report)].filter(
+    ({ term, position }) => term.master !== undefined && (position?.epoch !== 0 || position.isUnreadable),
+  );
+  const strangers = withData.filter((one) => !isRelated(one, best.term.lineage)).map(({ ordinal }) => ordinal);
+  if (plan.whenEmpty === 'start' || strangers.length === 0 || strangers.length < withData.length / 2) return undefined;
+  return `the volumes of ${nameServers([best.ordinal, ...strangers].sort())} are from different topologies. ${MANUAL_PROMOTION}`;
+}
+
 /**
  * Returns why restarted servers must not elect a master yet, or undefined if they may.
  * @param since the time since which the servers have been sealed
@@ -14,13 +24,7 @@ export function whyUnwitnessed(observed: ObservedState, own: AgentReport, since:
   const { plan, agents, now } = observed;
   if (plan.whenEmpty === 'start' || own.term.lineage === undefined) return undefined;
   const reports = [own, ...[...agents.values()].map(({ report }) => report)];
-  const used = reports.filter(({ term }) => term.master !== undefined);
-  const isOwn = (report: AgentReport) => isRelated(report, own.term.lineage);
-  const withData = used.filter(({ position }) => position?.epoch !== 0 || position.isUnreadable);
-  const strangers = withData.filter((report) => !isOwn(report)).map(({ ordinal }) => ordinal);
-  if (strangers.length > 0 && strangers.length >= withData.length / 2)
-    return `this volume and that of ${nameServers(strangers.sort())} are from different topologies. ${MANUAL_PROMOTION}`;
-  const witnesses = used.filter(isOwn).length;
+  const witnesses = reports.filter((one) => one.term.master !== undefined && isRelated(one, own.term.lineage)).length;
   const missing = [...plan.servers.keys()].filter((ordinal) => !reports.some((one) => one.ordinal === ordinal));
   const isWitnessed = witnesses === reports.length || witnesses >= majority(plan.servers.length);
   if (isWitnessed || missing.length === 0 || now - since >= plan.whenAbandonedAfter) return undefined;

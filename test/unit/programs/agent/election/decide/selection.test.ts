@@ -65,6 +65,15 @@ it.each<[string, Partial<Election>, string]>([
   expect(outcomeOf(false, election)).toMatch(outcome);
 });
 
+it('an empty server does not prove that one of two topologies is the right one', () => {
+  const agents = {
+    0: {},
+    1: { term: termOf(5, undefined) },
+    2: { server: 'down' as const, term: termOf(5, 0, { lineage: 'other' }) },
+  };
+  expect(outcomeOf(true, { promised: [MASTER_FILE, WIPED, NONE], agents, ...LATE })).toMatch('different topologies');
+});
+
 it('the master of an earlier epoch does not replace the unreadable files of a later one', () => {
   const promised = [fileAt(4, 99, { wasMaster: true }), GAP, WIPED];
   expect(outcomeOf(false, { promised, ...LATE })).toMatch('cannot be read');
