@@ -1,7 +1,12 @@
 import type { RelayHost } from './host.js';
 
-/** With a faster disk, the round trips that a delayed request waits for cost more than the saved fsyncs. */
-const MIN_FSYNC_MS = 3;
+/**
+ * A delayed request waits for two more round trips, which pays off only if an fsync takes longer. Constant writes hide
+ * the time of a round trip, so it is assumed to be at most that between two zones.
+ */
+const MAX_ROUND_TRIP_MS = 1.5;
+/** A shorter wait is no sign of an fsync. */
+const MIN_FSYNC_MS = 1;
 /** The factor by which the estimated fsync time falls with each marker that was not delayed. */
 const DECAY = 0.9;
 /** How long a new group accepts requests in any case, in fsyncs. Clients that just got a reply can then join it. */
@@ -19,6 +24,7 @@ const MAX_DELAY_MS = 250;
  */
 export class GroupCommit {
   private fsyncMs = 0;
+  private roundTripMs = MAX_ROUND_TRIP_MS;
   private startedAt = -Infinity;
   private hasReplies = false;
   private delayed: (() => void)[] = [];
@@ -26,8 +32,13 @@ export class GroupCommit {
   constructor(private readonly host: Pick<RelayHost, 'now' | 'after'>) {}
 
   /** Records how long a marker waited behind the master's writes, in milliseconds. */
-  observe(waitedMs: number): void {
+  observeMarker(waitedMs: number): void {
     this.fsyncMs = Math.max(Math.min(waitedMs, MAX_DELAY_MS), this.fsyncMs * DECAY);
+  }
+
+  /** Records the time from sending a marker to its confirmation, in milliseconds. It includes a round trip. */
+  observeConfirmation(tookMs: number): void {
+    this.roundTripMs = Math.min(this.roundTripMs, tookMs);
   }
 
   replyHeld(): void {
@@ -55,6 +66,7 @@ export class GroupCommit {
 
   private get isOpen(): boolean {
     const { fsyncMs } = this;
-    return !this.hasReplies || fsyncMs < MIN_FSYNC_MS || this.host.now() < this.startedAt + JOIN_FSYNCS * fsyncMs;
+    if (!this.hasReplies || fsyncMs < Math.max(MIN_FSYNC_MS, 2 * this.roundTripMs)) return true;
+    return this.host.now() < this.startedAt + JOIN_FSYNCS * fsyncMs;
   }
 }

@@ -35,6 +35,7 @@ interface Batch {
 interface Marker {
   /** The marker also covers all earlier batches. */
   readonly batch: Batch;
+  readonly sentAt: number;
   /** The master's offset just before the marker. Infinite until it has been read. */
   offset: number;
   /** The version of the master's file at that offset. */
@@ -189,7 +190,7 @@ export class Relay {
 
   private mark(link: RelayLink, tenure: ReplicationView): Marker {
     const sentAt = this.host.now();
-    const marker: Marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
+    const marker: Marker = { batch: this.batches.at(-1) as Batch, sentAt, offset: Infinity, isPublished: false };
     this.openBatch = undefined;
     const discard = (failure: Failure) => {
       if (this.nextMarker === marker) this.nextMarker = undefined;
@@ -201,7 +202,7 @@ export class Relay {
         marker.offset = view.offset;
         marker.fileVersion = view.fileVersion;
         marker.batch.offset ??= view.offset;
-        this.groups.observe(hasWritten(this.confirmedVersion, view.fileVersion) ? this.host.now() - sentAt : 0);
+        this.groups.observeMarker(hasWritten(this.confirmedVersion, view.fileVersion) ? this.host.now() - sentAt : 0);
       } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
     });
     link.publish((failure) => {
@@ -222,6 +223,7 @@ export class Relay {
         const next = nextWait(result, access, marker.offset, needsFsync());
         if (!next) {
           this.confirmedVersion = marker.fileVersion;
+          this.groups.observeConfirmation(host.now() - marker.sentAt);
           return this.release(result, this.batches.indexOf(marker.batch) + 1);
         }
         // The timeout does not include stalls of the server, and restarts while the replicas work through a backlog.

@@ -227,6 +227,14 @@ describe('a request', () => {
     expect(host.advance(1).takeEvents()).toBe('b forwarded');
   });
 
+  it.each([
+    [0.5, 'a admitted'],
+    [1.5, 'a admitted, b forwarded'],
+  ])('with an fsync of 2 ms and a round trip of %d ms causes "%s"', (roundTripMs, events) => {
+    const host = new ScriptedHost().accept('a').reply(master()).advance(roundTripMs).reply(master());
+    expect(host.hold('a').advance(2).reply(master(), { count: 2 }).submit('b').takeEvents()).toBe(events);
+  });
+
   it('is forwarded at the start of a drain, so that the drain includes its reply', () => {
     expect(confirming(10).submit('b').drain().takeEvents()).toBe('a suspended, b suspended, b forwarded');
   });
