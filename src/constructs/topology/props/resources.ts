@@ -62,7 +62,7 @@ export interface ResourceOptions {
   readonly sentinel?: ContainerResourceOptions;
   /**
    * Resources of the agent's container in each pod.
-   * @default - 50m CPU, and a memory request of 32Mi with a limit of 128Mi. During a `tls.transition`, the requests are
+   * @default - 50m CPU, and a memory request of 48Mi with a limit of 128Mi. During a `tls.transition`, the requests are
    * 200m and 128Mi, because the agent forwards all connections
    */
   readonly agent?: ContainerResourceOptions;
@@ -174,10 +174,10 @@ const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
 /**
- * An agent's default resources. The memory request covers the peak that `node bench/run.mjs bench/memory` measures. The limit is
+ * An agent's default resources. The memory request covers the peak that `bench/durable/memory` measures. The limit is
  * higher, because cached pages of the Node.js executable also count towards it.
  */
-const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
+const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(48) };
 
 /**
  * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through

@@ -329,6 +329,6 @@ export const CASES: readonly Case[] = [
   ],
   // Cost.
   ['cost: CPU', '', 'resources: { redis: { cpu: 200m } }', 'cost', 'change', /request 0\.9 CPUs instead of 0\.6/],
-  ['cost: memory', 'memory: 1Gi', 'memory: 2Gi', 'cost', 'change', /request 6432Mi of memory instead of 3360Mi/],
+  ['cost: memory', 'memory: 1Gi', 'memory: 2Gi', 'cost', 'change', /request 6480Mi of memory instead of 3408Mi/],
   ['cost: volumes', '', 'persistence: { size: 16Gi }', 'cost', 'change', /size is 48Gi instead of 24Gi/],
 ];
