@@ -88,8 +88,9 @@ async function promote(recovery: Recovery, candidate: Candidate): Promise<string
   if (isReadOnly(pod)) report('The topology will accept writes. Its source is not made read-only.');
   await ask(recovery, `${pod.name} will become the master. A server with other data keeps its files before it syncs.`);
   if (!isReadOnly(pod)) return elect(recovery, candidate);
-  // Only the head can end the import. If there is none, any server that has loaded its data can become the head.
-  const isLoaded = ({ volume }: SurveyedPod) => volume?.data && volume.data.damage !== 'inside';
+  // Only the head can end the import. If there is none, any server that has loaded this topology's data can be the head.
+  const isLoaded = ({ volume }: SurveyedPod) =>
+    volume?.data && volume.data.damage !== 'inside' && volume.data.lineage === pod.volume?.data?.lineage;
   const head = pods.find(({ volume }) => volume?.server === 'head') ?? [pod, ...pods].find(isLoaded) ?? pod;
   const step = ['recover', 'end-import', ...(options.incomplete ? ['--incomplete'] : [])];
   return elect(recovery, candidate, () => runInAgent(kubectl, head.name, step, NO_TIMEOUT));
