@@ -48,7 +48,7 @@ export interface CopySummary {
 }
 
 /** The data with which a server began its term as the master, before any client could change it. */
-export type ElectedData = Pick<CopySummary, 'epoch' | 'keys' | 'stream'>;
+export type ElectedData = Pick<CopySummary, 'epoch' | 'forcedIn' | 'keys' | 'stream'>;
 
 export interface ElectionResult {
   /** The ordinal of the master. */

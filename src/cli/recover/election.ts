@@ -5,7 +5,10 @@ import { ordinalOf, runInAgent } from '../shared/agents.js';
 import { bestPod, describePods, missingPods, type SurveyedPod } from './ranking.js';
 import { NO_TIMEOUT, type VolumeSurvey } from './survey.js';
 
-type Announced = Pick<CopySummary, 'keys' | 'stream' | 'isLive'>;
+interface Announced extends Pick<CopySummary, 'keys' | 'stream' | 'isLive'> {
+  /** Whether the data is a kept copy, which a server loads only in a forced election. */
+  readonly isKeptCopy?: boolean;
+}
 
 export interface Candidate {
   readonly pod: SurveyedPod;
@@ -49,6 +52,8 @@ export async function elect(
 /** Returns a sentence about the result. Throws if the master has other data than announced. */
 export function compareResult(master: string, announced: Announced, elected: ElectedData | undefined): string {
   const result = `${master} was elected with ${elected?.keys ?? 'an unknown number of'} keys`;
+  if (announced.isKeptCopy && elected && elected.forcedIn !== elected.epoch)
+    throw new Error(`${result}, but by a failover, so the copy was not loaded. Run the command again.`);
   if (announced.keys === undefined) return `${result}.`;
   if (elected?.keys === announced.keys) return `${result}, as announced.`;
   const [before, after] = [announced.stream, elected?.stream];

@@ -106,7 +106,7 @@ async function restoreCopy(recovery: Recovery, path: string): Promise<string> {
   if (options.check) return content;
   if (keys === 0) throw new Error(`Nothing was done, because ${path} is empty.`);
   report(`${content} The copy will replace all data of the topology. The server of ${pod.name} restarts to load it.`);
-  return promote(recovery, { pod, announced: { keys }, step: ['restore', name] });
+  return promote(recovery, { pod, announced: { keys, isKeptCopy: true }, step: ['restore', name] });
 }
 
 async function deleteCopy(recovery: Recovery, path: string): Promise<string> {

@@ -435,10 +435,11 @@ export class Agent implements DriverHost {
         setTimeout(() => done(false), FAILED_SAVE_DELAY_MS);
         throw error;
       }
-      const { epoch, master } = record.term;
+      const { epoch, master, forcedIn } = record.term;
       if (master === this.context.plan.ordinal && epoch !== this.observed.epochRecord?.term.epoch)
         this.electedWith = {
           epoch,
+          forcedIn,
           keys: runningInfo(this.observed)?.keys,
           stream: record.joinedWith?.position.stream,
         };

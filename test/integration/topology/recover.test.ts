@@ -1,6 +1,7 @@
 // @module-tag long
 
-import { copyFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
@@ -125,4 +126,28 @@ it('counts the keys of files that have lost all their marks', TIMEOUT, async () 
   await untilLogged(rehearsal, 'have lost their ends');
   const { stdout, stderr } = await commandFor(rehearsal).run(['recover', 'cache', '--yes']);
   expect(stdout, stderr).toContain('cache-2 was elected with 150 keys, as announced');
+});
+
+it('refuses a restore if its server becomes the master while the copy is being prepared', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const { view, folder } = rehearsal;
+  const [pod = '', other = ''] = rehearsal.servers.filter((one) => one !== master);
+  const { run } = commandFor(rehearsal);
+  const flag = join(folder, 'staging');
+  const preload = join(import.meta.dirname, 'support/slow-staging.cjs');
+  appendFileSync(join(folder, `${pod}.agent.env`), `NODE_OPTIONS=--require ${preload}\0STAGING_FLAG=${flag}\0`);
+  await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
+  await view.redis(pod, 'SAVE');
+  copyFileSync(onVolume(rehearsal, pod, 'redis/dump.rdb'), onVolume(rehearsal, pod, 'redis/replaced-old.rdb'));
+  await view.redis(master, 'SET', 'old:1', 'changed');
+
+  const restore = run(['recover', 'cache', '--restore', `${pod}/replaced-old.rdb`, '--yes']);
+  await rehearsal.until(async () => existsSync(flag), 'the restore does not start');
+  await rehearsal.container(other, 'redis').terminate(0);
+  await rehearsal.deletePod(master);
+  expect(await rehearsal.masterOtherThan(master)).toBe(pod);
+  rmSync(flag);
+  const { stdout, stderr } = await restore;
+  expect(await view.redis(pod, 'GET', 'old:1')).toBe('changed');
+  expect(stderr, stdout).toContain('Nothing was done, because a master was elected');
 });

@@ -71,3 +71,10 @@ it('recover fails unless the master has the announced keys, or later writes of t
   expect(() => compare(6, 'b', 10)).toThrow('but 5 were announced');
   expect(() => compare(4, 'a', 10, false)).toThrow('but 5 were announced');
 });
+
+it.each([5, undefined])('a restore of %s keys fails if an ordinary failover has elected its server', (keys) => {
+  const compare = (forcedIn: number) =>
+    compareResult('cache-0', { keys, isKeptCopy: true }, { epoch: 3, forcedIn, keys: 5 });
+  expect(compare(3)).toContain('was elected with 5 keys');
+  expect(() => compare(2)).toThrow('the copy was not loaded');
+});

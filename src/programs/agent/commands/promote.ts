@@ -72,8 +72,8 @@ async function requestOverride(
   if (isOpen()) throw refusal(PENDING);
   if (agent.own?.server === 'recovering') await admit(settings);
   else checkMajority(agent);
-  await (copy ? stageFiles(dataDir, copy.write) : removeStagedFiles(dataDir));
   const epoch = Math.max(0, ...reportsOf(agent).map(({ term }) => term.epoch));
+  await (copy ? stageCopy(settings, copy, epoch) : removeStagedFiles(dataDir));
   const situation = {
     epoch,
     agents: agent.peers.map(({ ordinal }) => ordinal),
@@ -86,6 +86,22 @@ async function requestOverride(
   await waitFor(settings, ({ own }) => own?.hasOverride || !isOpen());
   if (!isOpen()) throw refusal('the data or the set of running pods has changed. Run the command again.');
   return epoch;
+}
+
+/** Writing a large copy takes minutes, so the situation is checked again before the copy replaces any staged files. */
+function stageCopy(settings: AgentSettings, copy: SalvagePlan, epoch: number): Promise<void> {
+  return stageFiles(settings.dataDir, async (draft) => {
+    await copy.write(draft);
+    if (masterAfter(await observeAgent(settings), epoch) !== undefined)
+      throw refusal('a master was elected in the meantime. Run the command again.');
+    if (existsSync(overridePath(settings.runDir))) throw refusal(PENDING);
+  });
+}
+
+/** Returns the ordinal of a master that was elected after `epoch`, or undefined if there is none. */
+function masterAfter(agent: LocalAgent, epoch: number): number | undefined {
+  const terms = reportsOf(agent).map(({ term }) => term);
+  return terms.find((term) => term.isWritable && term.epoch > epoch && term.master !== undefined)?.master;
 }
 
 /** Returns this agent's report, followed by those of the same topology. */
@@ -119,8 +135,7 @@ export async function awaitMaster(settings: AgentSettings, epoch: number, isChos
   for (let isOpen = true; isOpen; await sleep(AGENT_POLL_MS)) {
     isOpen = existsSync(overridePath(settings.runDir)) || performance.now() < deadline;
     const agent = await observeAgent(settings);
-    const terms = reportsOf(agent).map(({ term }) => term);
-    const master = terms.find((term) => term.isWritable && term.epoch > epoch && term.master !== undefined)?.master;
+    const master = masterAfter(agent, epoch);
     if (master !== undefined) return { master, data: master === settings.ordinal ? agent.electedWith : undefined };
   }
   throw new Error("No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.");
