@@ -1,5 +1,4 @@
 import { basename, join } from 'node:path';
-import type { LocalServer } from '../engine/local-server.js';
 import { type HeldData, isInherited } from '../protocol/ancestry.js';
 import { storedPosition } from '../protocol/local-position.js';
 import type { EpochRecord, Term } from '../protocol/state.js';
@@ -33,7 +32,7 @@ export interface DataGuardProps {
   readonly dataDir: string;
   /** Whether the data is persisted as snapshots, which lack the latest writes. */
   readonly snapshots: boolean;
-  readonly server: Pick<LocalServer, 'info' | 'save'>;
+  readonly server: { info(): Promise<ServerInfo>; save(): Promise<void> };
   observed(): ObservedState;
   log(event: AgentEvent): void;
   /** Runs a job after all earlier writes to the volume. */
