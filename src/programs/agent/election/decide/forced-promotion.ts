@@ -44,6 +44,8 @@ export function mayForce(observed: ObservedState, own: AgentReport): boolean {
   if (!isPromotionRequested(observed)) return false;
   if (activeOverride(observed)?.loadsCopy) return !own.position?.stream;
   if (refusalOf(observed, own) !== undefined) return false;
+  // The operator has chosen this server's salvaged files, and a peer in another phase never reports a position.
+  if (observed.override?.loadsCopy) return true;
   // An empty server waits for the positions of the reachable servers, because one of them may have data.
   const isUnknown = ({ position, server }: AgentReport) => !position && server !== 'recovering' && server !== 'down';
   return own.position?.epoch !== 0 || !recentReports(observed).some(isUnknown);
