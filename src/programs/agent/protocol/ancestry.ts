@@ -46,7 +46,8 @@ function isSameTerm(one: Term, other: Term): boolean {
 }
 
 function reaches(ancestor: DataExtent, own: DataExtent): boolean {
-  if (ancestor.isWhole && ancestor.isLive) return true;
+  // A master keeps its replication ID, unless an operator has made it copy another server.
+  if (ancestor.isWhole && ancestor.isLive) return !(own.isLive && own.offset) || own.stream === ancestor.stream;
   if (ancestor.isLive && own.isLive) return Number(ancestor.offset) >= Number(own.offset);
   if (ancestor.mark && own.mark) {
     const [[offset, bytes], [ownOffset, ownBytes]] = [ancestor.mark, own.mark];

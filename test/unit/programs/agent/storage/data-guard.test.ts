@@ -15,6 +15,7 @@ import { aofWith, DUMP, markAt } from './files.js';
 
 const OLD = termOf(3, 0);
 const MASTER = { wasMaster: true };
+const OVERWRITTEN_MASTER = { ...streamAt(3, 10), ...MASTER, stream: { id: 'foreign', offset: 99 } };
 const UNMARKED = { epoch: 1, maxEpoch: 3 };
 const received = (id: string, offset: number) => ({ ...UNMARKED, received: { epoch: 3, id, offset, since: 1 } });
 
@@ -26,6 +27,8 @@ function wonBy(position: Position, term = OLD): Term {
 it.each<[string, Position, Term, boolean]>([
   ['an equal replica', streamAt(3, 10), wonBy(streamAt(3, 10)), false],
   ['a replica that is ahead', streamAt(3, 11), wonBy(streamAt(3, 10)), true],
+  ['a replica whose master is elected again', streamAt(3, 10), wonBy({ ...streamAt(3, 10), ...MASTER }), false],
+  ['a replica whose master has copied other data', streamAt(3, 10), wonBy(OVERWRITTEN_MASTER), true],
   ['a restarted replica that is behind', fileAt(3, 9), wonBy(streamAt(3, 10)), false],
   ['a restarted replica that is ahead', fileAt(3, 11), wonBy(fileAt(3, 10)), true],
   ["a replica with a mark that its master's file has lost", fileAt(3, 11), wonBy(fileAt(3, 10, MASTER)), true],
