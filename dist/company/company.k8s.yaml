@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-config-746034cb
+  name: company-config-a9c18c6c
 data:
   launch.sh: |
     #!/bin/sh
@@ -34,22 +34,75 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+    at=$RUN_DIR/$1
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+    await() {
+      while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+        report "$line" || :
+      done
+    } 2>/dev/null
+
+    # report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+    # exiting. Any other order asks for the memory limit.
+    report() {
+      if [ "$1" != "check $token" ]; then
+        cat /sys/fs/cgroup/memory.max >"$at.limit"
+      elif is_exiting; then
+        rm -f "$at.running"
+      fi
+    }
+
+    # Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+    is_exiting() {
+      read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+    }
+
+    stop_reader() {
+      kill "${reader:-}" 2>/dev/null || :
+    }
+
+    kill_when_ordered() {
+      if await kill; then
+        kill -KILL "$server"
+      fi
+    }
+
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    # shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+    forward_signal() {
+      interrupted=yes
+      while kill -TERM "$server" 2>/dev/null; do
+        sleep 1
+      done &
+    }
+
+    # Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+    wait_for_exit() {
+      while :; do
+        status=0
+        interrupted=no
+        wait "$server" || status=$?
+        if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+          break
+        fi
+      done
+    }
 
     # Process 1 of a container ignores every signal that it has no handler for.
-    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    trap 'stop_reader; exit 143' TERM INT
+
+    # The pipe is opened for writing too, so that reads never reach EOF.
     [ -p "$at.orders" ] || mkfifo "$at.orders"
-    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    exec 3<>"$at.orders"
+
+    # The kernel's uuid file is missing in gVisor and constant in Sysbox.
+    token=$(mktemp -u "$at.XXXXXXXXXX")
     rm -f "$at.running"
     printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
     mv "$at.new" "$at.waiting"
@@ -60,15 +113,12 @@ data:
     mv "$at.waiting" "$at.running"
     "$@" 3<&- &
     server=$!
-    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-    { await kill && kill -KILL "$server"; } &
+    trap forward_signal TERM INT
+    kill_when_ordered &
     reader=$!
-    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-      status=0 interrupted=no
-      wait "$server" || status=$?
-    done
-    kill "$reader" 2>/dev/null || :
+    wait_for_exit
+
+    stop_reader
     printf '%s %s\n' "$token" "$status" >"$at.new"
     mv "$at.new" "$at.ended"
     rm -f "$at.running"
@@ -167,14 +217,30 @@ data:
     # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
     # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
     set -eu
+
     at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
+
+    # Sets `seconds` to the node's uptime, which does not step when the wall clock does.
+    read_uptime() {
+      read -r seconds _ </proc/uptime || return
+      seconds=${seconds%.*}
+    }
+
+    has_time_left() {
+      read_uptime && [ "$seconds" -lt "$deadline" ]
+    }
+
+    is_running() {
+      [ -e "$RUN_DIR/redis.running" ]
+    }
+
+    is_running || exit 0
+    read_uptime
+    deadline=$((seconds + GRACE - 35))
+
     rm -f "$at.done"
     : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+    while has_time_left && [ ! -e "$at.done" ] && is_running; do
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
@@ -243,7 +309,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-auth-74cb300e
+  name: company-auth-ad1aee4a
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -321,7 +387,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-auth-56a28245
+                  name: company-auth-9cb7c8d8
 ---
 apiVersion: v1
 kind: Service
@@ -534,14 +600,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-3697227f
-      ConfigMap/company-agent-cf307f4f
-      ConfigMap/company-auth-56a28245
-      ConfigMap/company-config-746034cb
-      ConfigMap/company-verify-2c52ef0e
-      ConfigMap/company-verify-69baad93
-      Job.batch/company-auth-74cb300e
-      Job.batch/company-verify-a29b4936
+      ConfigMap/company-agent-91b8f353
+      ConfigMap/company-agent-160c2378
+      ConfigMap/company-agent-86fde21b
+      ConfigMap/company-auth-9cb7c8d8
+      ConfigMap/company-config-a9c18c6c
+      ConfigMap/company-verify-8945ed21
+      ConfigMap/company-verify-983530ab
+      Job.batch/company-auth-ad1aee4a
+      Job.batch/company-verify-7141d521
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -808,7 +875,7 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "3"
-            - name: FENCE
+            - name: STRICT
               value: "no"
             - name: HOLDS_REPLIES
               value: "no"
@@ -848,7 +915,7 @@ spec:
               memory: 128Mi
             requests:
               cpu: 50m
-              memory: 32Mi
+              memory: 48Mi
           restartPolicy: Always
           securityContext:
             allowPrivilegeEscalation: false
@@ -940,11 +1007,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-746034cb
+                  name: company-config-a9c18c6c
               - configMap:
-                  name: company-agent-3697227f
+                  name: company-agent-91b8f353
               - configMap:
-                  name: company-agent-cf307f4f
+                  name: company-agent-160c2378
+              - configMap:
+                  name: company-agent-86fde21b
         - name: auth
           secret:
             defaultMode: 288
@@ -1221,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-a29b4936
+  name: company-verify-7141d521
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1234,7 +1303,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-8efa3953
+        redis-sentinel.cdk8s.io/verifies: company-90cc139a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1318,9 +1387,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-2c52ef0e
+                  name: company-verify-8945ed21
               - configMap:
-                  name: company-verify-69baad93
+                  name: company-verify-983530ab
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-b927f1e5
+  name: observed-config-1ff66e72
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,22 +32,75 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+    at=$RUN_DIR/$1
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+    await() {
+      while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+        report "$line" || :
+      done
+    } 2>/dev/null
+
+    # report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+    # exiting. Any other order asks for the memory limit.
+    report() {
+      if [ "$1" != "check $token" ]; then
+        cat /sys/fs/cgroup/memory.max >"$at.limit"
+      elif is_exiting; then
+        rm -f "$at.running"
+      fi
+    }
+
+    # Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+    is_exiting() {
+      read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+    }
+
+    stop_reader() {
+      kill "${reader:-}" 2>/dev/null || :
+    }
+
+    kill_when_ordered() {
+      if await kill; then
+        kill -KILL "$server"
+      fi
+    }
+
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    # shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+    forward_signal() {
+      interrupted=yes
+      while kill -TERM "$server" 2>/dev/null; do
+        sleep 1
+      done &
+    }
+
+    # Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+    wait_for_exit() {
+      while :; do
+        status=0
+        interrupted=no
+        wait "$server" || status=$?
+        if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+          break
+        fi
+      done
+    }
 
     # Process 1 of a container ignores every signal that it has no handler for.
-    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    trap 'stop_reader; exit 143' TERM INT
+
+    # The pipe is opened for writing too, so that reads never reach EOF.
     [ -p "$at.orders" ] || mkfifo "$at.orders"
-    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    exec 3<>"$at.orders"
+
+    # The kernel's uuid file is missing in gVisor and constant in Sysbox.
+    token=$(mktemp -u "$at.XXXXXXXXXX")
     rm -f "$at.running"
     printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
     mv "$at.new" "$at.waiting"
@@ -58,15 +111,12 @@ data:
     mv "$at.waiting" "$at.running"
     "$@" 3<&- &
     server=$!
-    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-    { await kill && kill -KILL "$server"; } &
+    trap forward_signal TERM INT
+    kill_when_ordered &
     reader=$!
-    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-      status=0 interrupted=no
-      wait "$server" || status=$?
-    done
-    kill "$reader" 2>/dev/null || :
+    wait_for_exit
+
+    stop_reader
     printf '%s %s\n' "$token" "$status" >"$at.new"
     mv "$at.new" "$at.ended"
     rm -f "$at.running"
@@ -163,14 +213,30 @@ data:
     # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
     # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
     set -eu
+
     at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
+
+    # Sets `seconds` to the node's uptime, which does not step when the wall clock does.
+    read_uptime() {
+      read -r seconds _ </proc/uptime || return
+      seconds=${seconds%.*}
+    }
+
+    has_time_left() {
+      read_uptime && [ "$seconds" -lt "$deadline" ]
+    }
+
+    is_running() {
+      [ -e "$RUN_DIR/redis.running" ]
+    }
+
+    is_running || exit 0
+    read_uptime
+    deadline=$((seconds + GRACE - 35))
+
     rm -f "$at.done"
     : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+    while has_time_left && [ ! -e "$at.done" ] && is_running; do
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
@@ -459,13 +525,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-3697227f
-      ConfigMap/observed-agent-cf307f4f
-      ConfigMap/observed-config-b927f1e5
+      ConfigMap/observed-agent-91b8f353
+      ConfigMap/observed-agent-160c2378
+      ConfigMap/observed-agent-86fde21b
+      ConfigMap/observed-config-1ff66e72
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-2c52ef0e
-      ConfigMap/observed-verify-69baad93
-      Job.batch/observed-verify-36b61f24
+      ConfigMap/observed-verify-8945ed21
+      ConfigMap/observed-verify-983530ab
+      Job.batch/observed-verify-92b206ee
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -747,7 +814,7 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FENCE
+            - name: STRICT
               value: "yes"
             - name: HOLDS_REPLIES
               value: "no"
@@ -791,7 +858,7 @@ spec:
               memory: 128Mi
             requests:
               cpu: 50m
-              memory: 32Mi
+              memory: 48Mi
           restartPolicy: Always
           securityContext:
             allowPrivilegeEscalation: false
@@ -881,11 +948,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-b927f1e5
+                  name: observed-config-1ff66e72
               - configMap:
-                  name: observed-agent-3697227f
+                  name: observed-agent-91b8f353
               - configMap:
-                  name: observed-agent-cf307f4f
+                  name: observed-agent-160c2378
+              - configMap:
+                  name: observed-agent-86fde21b
         - name: auth
           secret:
             defaultMode: 288
@@ -1797,7 +1866,8 @@ spec:
               ```
 
               - `reason=server-exited`: the master crashed. Check the pod for `OOMKilled`.
-              - `server-killed`: the master hung and was killed.
+              - `server-killed`: the master hung.
+              - `reason=no-progress`: the master was running, but its replicas received too little. Check its network.
               - `reason=master-down` or `promotion-announced`: the master's pod or node was lost or isolated.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has failed over
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
@@ -1817,7 +1887,6 @@ spec:
             description: "The volume of a server returns errors, or completes no writes. That server cannot take part in an election. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='DiskFailed'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               Writes to a pod's volume fail, or do not complete. If the server was the master, another server normally replaces it.
-              In `strict` and `durable`, that needs working disks in a majority of the pods.
 
               1. Run `cdkrs status observed`, and check that another pod is the master. If several pods have this condition, repair the storage system and delete nothing.
               2. Look for volume errors with `kubectl describe pod observed-1`, and in the node's kernel log.
@@ -1871,9 +1940,7 @@ spec:
         - alert: RedisSentinelFenced
           annotations:
             description: "The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='Fenced'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
-            runbook: |-
-              The master has paused writes because it cannot reach enough replicas or Sentinels. If the other pods can reach each other, they elect a new
-              master within seconds. Repair this node's network. The server then rejoins automatically.
+            runbook: The master has paused writes because it cannot reach enough replicas or Sentinels. Repair this node's network.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="Fenced"}) == 1
           for: 1m30s
@@ -1900,7 +1967,7 @@ spec:
             description: "Clients write faster than the replicas can follow, so the master pauses writes. That keeps the loss in a failover within maxLag. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='WritesThrottled'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               Clients write faster than the replicas can follow. The master therefore slows its writers.
-              That is expected during a bulk load. Otherwise, check the bandwidth of the master's node, and the disks and CPU of the replicas.
+              That is expected during a bulk load. Otherwise, check the replicas' disks and CPU. If the master's node has a slow link, reduce the writes until a replica is in sync, and run `cdkrs switchover observed`.
               A higher `writeSafety.maxLag` absorbs longer bursts, but a failover can then lose more writes. In `strict`, also raise
               `failover.downAfter`, which must be at least 1 s above `maxLag`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master that slows its writers
@@ -1912,8 +1979,8 @@ spec:
           annotations:
             description: "A connected replica lacks writes that are older than maxLag. The topology tolerates fewer failures until that replica has caught up. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ReplicaLagging'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A connected replica lacks writes that are older than `maxLag`. The alert names the master, and `cdkrs status` names the replica.
-              Check that replica's node for packet loss, a slow disk or CPU throttling. The replica catches up automatically.
+              A connected replica lacks writes that are older than `maxLag`. `cdkrs status` names the replica.
+              Check that replica's node for packet loss, a slow disk or CPU throttling.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master with a replica that lags
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ReplicaLagging"}) == 1
           for: 5m
@@ -1951,13 +2018,11 @@ spec:
             description: "A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientsDisconnected'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A server disconnected or rejected clients in the last 15 minutes, because it reached a limit. The alert names the
-              limit. Fix the client, or raise `memory` to get higher limits. `maxclients` is capped at
-              10,000.
+              limit. Fix the client, or raise `memory` to get higher limits.
 
               - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
               - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
-              - `maxclients`: too many connections were open, so even replicas and Sentinels could not connect. Shrink your connection
-                pools.
+              - `maxclients`: too many connections were open. Shrink your connection pools.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has disconnected or rejected clients
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientsDisconnected"}) == 1
           labels:
@@ -1966,7 +2031,7 @@ spec:
           annotations:
             description: "The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='MemoryLimitLowered'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              This server's memory limit was lowered. An AOF rewrite or a full sync may now get it OOM-killed.
+              This server's memory limit was lowered. The server may now be OOM-killed.
 
               1. Run `kubectl get verticalpodautoscalers`, and restrict the autoscaler to CPU.
               2. Delete the affected pods one at a time, replicas first, to restore the limit.
@@ -1994,8 +2059,7 @@ spec:
               too late.
 
               1. If the server is the master, run `cdkrs switchover observed`.
-              2. Find the node with `kubectl get pod observed-1 -o wide`.
-              3. On the node, check time synchronization with `timedatectl` or `chronyc tracking`.
+              2. On the pod's node, check time synchronization with `timedatectl` or `chronyc tracking`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} runs on a node whose clock is off
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClockSkew"}) == 1
           for: 10m
@@ -2005,7 +2069,7 @@ spec:
           annotations:
             description: "The clock of a node has jumped in the last 15 minutes. Keys on its server expire earlier or later by that amount. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClockStepped'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A node's clock has jumped by a second or more, so keys on its server expire that much earlier or later. The alert ends after 15 minutes.
+              A node's clock has jumped by a second or more, so keys on its server expire that much earlier or later.
 
               1. Find the node with `kubectl get pod observed-1 -o wide`.
               2. Configure the node's time service to step the clock only at boot, for example with `makestep 1 3` in chrony.
@@ -2017,13 +2081,11 @@ spec:
           annotations:
             description: "An fsync on the volume of a server takes 100 ms or more. That delays writes, replication and elections. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='SlowDisk'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              An fsync on a pod's volume takes 100 ms or more. A master switches over by itself if a replica's disk is five times as fast for 20 s.
-              That switchover loses no write, and happens at most once in 10 minutes. To turn it off, set `failover: { switchOverOnSlowDisk: false }`,
-              and apply the topology, which replaces the pods.
+              An fsync on a pod's volume takes 100 ms or more. A master switches over to a replica with a much faster disk, unless
+              `failover.switchOverOnSlowDisk` is `false`.
 
-              1. Run `cdkrs status observed`, which names the pod and the latency.
-              2. Check the volume's IOPS and throughput limits and its burst credits. Also check whether other pods saturate the node's disks.
-              3. If all pods have this condition, raise those limits or use a faster StorageClass.
+              1. Check the volume's IOPS limit, throughput limit and burst credits, and whether other pods saturate the node's disks.
+              2. Raise those limits, or change the StorageClass.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a slow disk
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="SlowDisk"}) == 1
           for: 5m
@@ -2067,12 +2129,16 @@ spec:
             description: "A restore, a follow, a repair, or a master that may lack some writes has left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='OldDataKept'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A volume has files that may hold writes which the master lacks: kept or damaged files. The dumps of `restore`, `follow` and
-              `cutover --discard` are reported once all copies use more than 5% of the volume. The agent never deletes a copy to free space, because it may be the only copy of some writes.
+              `cutover --discard` are reported above 5% of the volume. The agent never deletes a copy.
 
               1. List the copies with `cdkrs recover observed --check`.
-              2. If you may still need a copy, download it with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
-                 To read a folder of append-only files, run `redis-server --appendonly yes --appenddirname NAME`. You can migrate from that server.
+              2. If you may need a copy, download it with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
+                 Read it with `redis-server --appendonly yes --appenddirname NAME`, or a dump with `redis-server --dbfilename NAME`.
+                 If the folder contains `dump.rdb`, use `redis-server --dir NAME`.
               3. Delete the copy with `cdkrs recover observed --delete POD/NAME`.
+
+              To replace **all** current data with a copy instead, run `cdkrs recover observed --restore POD/NAME`. The current data becomes a kept copy, and writes
+              stop while the server loads. Add `--check` to only count the keys.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} keeps copies of old data on its volume
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="OldDataKept"}) == 1
           for: 30m
@@ -2082,7 +2148,7 @@ spec:
           annotations:
             description: "A dump or an append-only file was copied to the root of a volume. The servers do not load such files. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='DataFileIgnored'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A data file, such as `dump.rdb`, is in `/data`. The servers do not load it, because a file on one volume has no position that an election could compare.
+              A data file, such as `dump.rdb`, is in `/data`. The servers do not load it.
 
               1. Upload a dump to a bucket, and restore it with `restore.from` and `restore.backup`.
                  Without a bucket, or for an append-only file, start a plain Redis with the file and migrate from it.
@@ -2098,7 +2164,6 @@ spec:
             runbook: |-
               A client changed a setting that the profile's guarantees depend on. The agent restores
               such settings within 10 seconds. Until then, the guarantees may not hold.
-              A replica that was made writable is also restarted, so that a full sync replaces its data.
 
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
               2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
@@ -2128,7 +2193,7 @@ spec:
           annotations:
             description: The topology is the target of a restore or a migration, and accepts no writes yet. That is expected until the restore has finished or the migration is cut over.
             runbook: |-
-              The topology has been importing data for 15 minutes. Meanwhile, it is read-only and runs no Sentinels. That is normal
+              The topology has been importing data for 15 minutes. Meanwhile, it is read-only. That is normal
               during a large restore, or before a migration's cutover. Run `cdkrs status observed` to see the progress.
 
               If an in-place restore was interrupted, run the same `cdkrs restore` command again.
@@ -2140,9 +2205,8 @@ spec:
               If the migration's source or the backup is permanently lost, make the topology writable with its current data:
 
               1. Remove the mover's Deployment or the restore Job, and wait 30 seconds.
-              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`.
+              2. Run `cdkrs recover observed --writable`.
                  If the import is unfinished, add `--incomplete` to accept partial data.
-                 If another server was elected to receive the data, the command names it. Run the command there.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} is still receiving data, and is read-only
           expr: max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1
           for: 15m
@@ -2153,7 +2217,7 @@ spec:
             description: A restore or a migration could not load all data. The topology stays read-only.
             runbook: |-
               A restore or a migration could not load all data, so the topology stays read-only. Run `cdkrs status observed` to see
-              the reason and any affected key. For details, read the log of the restore Job or the mover (the migration's pod).
+              the reason and any affected key. For details, read the log of the restore Job or the mover.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} failed to load its data
           expr: max by (namespace, topology) (redis_sentinel_agent_load_failed{topology="observed"}) == 1
           for: 1m30s
@@ -2184,8 +2248,7 @@ spec:
               - If a full sync is running, wait.
               - If full syncs repeat, writes are overflowing the replication buffer. Raise `memory`.
               - If the replica's volume is full or has failed, repair the volume.
-              - For `WRONGPASS` or `NOAUTH`, see Rotate passwords. After failed full syncs, `WRONGPASS` is expected even with the
-                right password: the agent delays the next attempt by up to a minute with an invalid login.
+              - For `WRONGPASS` or `NOAUTH`, see Rotate passwords. For a minute after a failed full sync, `WRONGPASS` is normal.
               - If it cannot connect, check the node's network and your other NetworkPolicies.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a replica without a link to its master
           expr: (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="replica"}) == 1 unless max by (namespace, topology, pod) (redis_sentinel_agent_server_link_up{topology="observed"}) == 1) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -2198,7 +2261,6 @@ spec:
             runbook: |-
               The replication backlog holds less than a minute of writes, so a short disconnection causes a full sync. Raise
               `replicationBacklog`, and raise `memory` so that the data still fits.
-              Alternatively, overwrite large values less often.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} writes {{ $value | humanize1024 }}B in 60 s, more than its backlog holds
           expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 16777216
           for: 15m
@@ -2234,12 +2296,11 @@ spec:
               The Sentinels have reported different masters for five minutes.
 
               1. Run `cdkrs status observed` to find the Sentinel that disagrees, and check its pod's network.
-              2. Check that the master's agent is running. After 5 s, it starts an election that corrects the Sentinels, and logs
-                 `election-started`. That election needs a majority of the agents.
+              2. Check that the master's agent and a majority of all agents are running.
               3. If two servers are masters, check that their agents reach each other on port 8381. The master with the older epoch is then demoted.
                  **Its recent unconfirmed writes are lost.**
               4. If the Sentinel still disagrees, send it these commands. Use the master address and quorum that the other Sentinels
-                 report. The Sentinel restarts, and its agent reconfigures it.
+                 report.
 
               ```text
               SENTINEL REMOVE mymaster
@@ -2255,7 +2316,7 @@ spec:
           annotations:
             description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: {{ range query (printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}" $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}'
             runbook: |-
-              A server, Sentinel or agent has been waiting for five minutes. The alert gives the reason. See
+              A server, Sentinel or agent has been waiting for five minutes. See
               A pod is not ready and Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a process ({{ $labels.process }}) that has been waiting for {{ $value | humanizeDuration }}
           expr: max by (namespace, topology, pod, process) (redis_sentinel_agent_waiting_seconds{topology="observed"}) > 300
@@ -2293,7 +2354,7 @@ spec:
             description: The exporter of at least one server is down or cannot reach its server. The panels for commands have no data for that server.
             runbook: |-
               A server's exporter reports no metrics, so the dashboard lacks its commands. If `RedisSentinelServerDown` is
-              firing, resolve that first. Otherwise check the pod's `exporter` container. A failed exporter does not stop the server, but makes the pod unready.
+              firing, resolve that first. Otherwise check the pod's `exporter` container.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} has servers without metrics: fewer than 3 exporters report"
           expr: count by (namespace, topology) (max by (namespace, topology, pod) (redis_up{topology="observed", endpoint="redis"}) == 1) < 3 or absent(redis_up{topology="observed", endpoint="redis"})
           for: 15m
@@ -4496,7 +4557,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-36b61f24
+  name: observed-verify-92b206ee
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4509,7 +4570,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-a76bf63b observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-4684547b observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4592,9 +4653,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-2c52ef0e
+                  name: observed-verify-8945ed21
               - configMap:
-                  name: observed-verify-69baad93
+                  name: observed-verify-983530ab
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-a
-  name: shard-a-config-65cde2db
+  name: shard-a-config-da0d9636
 data:
   launch.sh: |
     #!/bin/sh
@@ -32,22 +32,75 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+    at=$RUN_DIR/$1
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+    await() {
+      while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+        report "$line" || :
+      done
+    } 2>/dev/null
+
+    # report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+    # exiting. Any other order asks for the memory limit.
+    report() {
+      if [ "$1" != "check $token" ]; then
+        cat /sys/fs/cgroup/memory.max >"$at.limit"
+      elif is_exiting; then
+        rm -f "$at.running"
+      fi
+    }
+
+    # Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+    is_exiting() {
+      read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+    }
+
+    stop_reader() {
+      kill "${reader:-}" 2>/dev/null || :
+    }
+
+    kill_when_ordered() {
+      if await kill; then
+        kill -KILL "$server"
+      fi
+    }
+
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    # shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+    forward_signal() {
+      interrupted=yes
+      while kill -TERM "$server" 2>/dev/null; do
+        sleep 1
+      done &
+    }
+
+    # Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+    wait_for_exit() {
+      while :; do
+        status=0
+        interrupted=no
+        wait "$server" || status=$?
+        if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+          break
+        fi
+      done
+    }
 
     # Process 1 of a container ignores every signal that it has no handler for.
-    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    trap 'stop_reader; exit 143' TERM INT
+
+    # The pipe is opened for writing too, so that reads never reach EOF.
     [ -p "$at.orders" ] || mkfifo "$at.orders"
-    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    exec 3<>"$at.orders"
+
+    # The kernel's uuid file is missing in gVisor and constant in Sysbox.
+    token=$(mktemp -u "$at.XXXXXXXXXX")
     rm -f "$at.running"
     printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
     mv "$at.new" "$at.waiting"
@@ -58,15 +111,12 @@ data:
     mv "$at.waiting" "$at.running"
     "$@" 3<&- &
     server=$!
-    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-    { await kill && kill -KILL "$server"; } &
+    trap forward_signal TERM INT
+    kill_when_ordered &
     reader=$!
-    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-      status=0 interrupted=no
-      wait "$server" || status=$?
-    done
-    kill "$reader" 2>/dev/null || :
+    wait_for_exit
+
+    stop_reader
     printf '%s %s\n' "$token" "$status" >"$at.new"
     mv "$at.new" "$at.ended"
     rm -f "$at.running"
@@ -164,14 +214,30 @@ data:
     # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
     # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
     set -eu
+
     at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
+
+    # Sets `seconds` to the node's uptime, which does not step when the wall clock does.
+    read_uptime() {
+      read -r seconds _ </proc/uptime || return
+      seconds=${seconds%.*}
+    }
+
+    has_time_left() {
+      read_uptime && [ "$seconds" -lt "$deadline" ]
+    }
+
+    is_running() {
+      [ -e "$RUN_DIR/redis.running" ]
+    }
+
+    is_running || exit 0
+    read_uptime
+    deadline=$((seconds + GRACE - 35))
+
     rm -f "$at.done"
     : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+    while has_time_left && [ ! -e "$at.done" ] && is_running; do
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
@@ -382,9 +448,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-3697227f
-      ConfigMap/shard-a-agent-cf307f4f
-      ConfigMap/shard-a-config-65cde2db
+      ConfigMap/shard-a-agent-91b8f353
+      ConfigMap/shard-a-agent-160c2378
+      ConfigMap/shard-a-agent-86fde21b
+      ConfigMap/shard-a-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -621,7 +688,7 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FENCE
+            - name: STRICT
               value: "no"
             - name: HOLDS_REPLIES
               value: "no"
@@ -661,7 +728,7 @@ spec:
               memory: 128Mi
             requests:
               cpu: 50m
-              memory: 32Mi
+              memory: 48Mi
           restartPolicy: Always
           securityContext:
             allowPrivilegeEscalation: false
@@ -749,11 +816,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-65cde2db
+                  name: shard-a-config-da0d9636
               - configMap:
-                  name: shard-a-agent-3697227f
+                  name: shard-a-agent-91b8f353
               - configMap:
-                  name: shard-a-agent-cf307f4f
+                  name: shard-a-agent-160c2378
+              - configMap:
+                  name: shard-a-agent-86fde21b
         - name: auth
           secret:
             defaultMode: 288
@@ -934,7 +1003,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-b
-  name: shard-b-config-65cde2db
+  name: shard-b-config-da0d9636
 data:
   launch.sh: |
     #!/bin/sh
@@ -943,22 +1012,75 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+    at=$RUN_DIR/$1
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+    await() {
+      while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+        report "$line" || :
+      done
+    } 2>/dev/null
+
+    # report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+    # exiting. Any other order asks for the memory limit.
+    report() {
+      if [ "$1" != "check $token" ]; then
+        cat /sys/fs/cgroup/memory.max >"$at.limit"
+      elif is_exiting; then
+        rm -f "$at.running"
+      fi
+    }
+
+    # Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+    is_exiting() {
+      read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+    }
+
+    stop_reader() {
+      kill "${reader:-}" 2>/dev/null || :
+    }
+
+    kill_when_ordered() {
+      if await kill; then
+        kill -KILL "$server"
+      fi
+    }
+
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    # shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+    forward_signal() {
+      interrupted=yes
+      while kill -TERM "$server" 2>/dev/null; do
+        sleep 1
+      done &
+    }
+
+    # Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+    wait_for_exit() {
+      while :; do
+        status=0
+        interrupted=no
+        wait "$server" || status=$?
+        if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+          break
+        fi
+      done
+    }
 
     # Process 1 of a container ignores every signal that it has no handler for.
-    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    trap 'stop_reader; exit 143' TERM INT
+
+    # The pipe is opened for writing too, so that reads never reach EOF.
     [ -p "$at.orders" ] || mkfifo "$at.orders"
-    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    exec 3<>"$at.orders"
+
+    # The kernel's uuid file is missing in gVisor and constant in Sysbox.
+    token=$(mktemp -u "$at.XXXXXXXXXX")
     rm -f "$at.running"
     printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
     mv "$at.new" "$at.waiting"
@@ -969,15 +1091,12 @@ data:
     mv "$at.waiting" "$at.running"
     "$@" 3<&- &
     server=$!
-    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-    { await kill && kill -KILL "$server"; } &
+    trap forward_signal TERM INT
+    kill_when_ordered &
     reader=$!
-    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-      status=0 interrupted=no
-      wait "$server" || status=$?
-    done
-    kill "$reader" 2>/dev/null || :
+    wait_for_exit
+
+    stop_reader
     printf '%s %s\n' "$token" "$status" >"$at.new"
     mv "$at.new" "$at.ended"
     rm -f "$at.running"
@@ -1075,14 +1194,30 @@ data:
     # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
     # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
     set -eu
+
     at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
+
+    # Sets `seconds` to the node's uptime, which does not step when the wall clock does.
+    read_uptime() {
+      read -r seconds _ </proc/uptime || return
+      seconds=${seconds%.*}
+    }
+
+    has_time_left() {
+      read_uptime && [ "$seconds" -lt "$deadline" ]
+    }
+
+    is_running() {
+      [ -e "$RUN_DIR/redis.running" ]
+    }
+
+    is_running || exit 0
+    read_uptime
+    deadline=$((seconds + GRACE - 35))
+
     rm -f "$at.done"
     : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+    while has_time_left && [ ! -e "$at.done" ] && is_running; do
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
@@ -1293,9 +1428,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-3697227f
-      ConfigMap/shard-b-agent-cf307f4f
-      ConfigMap/shard-b-config-65cde2db
+      ConfigMap/shard-b-agent-91b8f353
+      ConfigMap/shard-b-agent-160c2378
+      ConfigMap/shard-b-agent-86fde21b
+      ConfigMap/shard-b-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1532,7 +1668,7 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FENCE
+            - name: STRICT
               value: "no"
             - name: HOLDS_REPLIES
               value: "no"
@@ -1572,7 +1708,7 @@ spec:
               memory: 128Mi
             requests:
               cpu: 50m
-              memory: 32Mi
+              memory: 48Mi
           restartPolicy: Always
           securityContext:
             allowPrivilegeEscalation: false
@@ -1660,11 +1796,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-65cde2db
+                  name: shard-b-config-da0d9636
               - configMap:
-                  name: shard-b-agent-3697227f
+                  name: shard-b-agent-91b8f353
               - configMap:
-                  name: shard-b-agent-cf307f4f
+                  name: shard-b-agent-160c2378
+              - configMap:
+                  name: shard-b-agent-86fde21b
         - name: auth
           secret:
             defaultMode: 288
@@ -1845,7 +1983,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-c
-  name: shard-c-config-65cde2db
+  name: shard-c-config-da0d9636
 data:
   launch.sh: |
     #!/bin/sh
@@ -1854,22 +1992,75 @@ data:
     # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
+
+    at=$RUN_DIR/$1
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
     # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
-    report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
-    exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
+    await() {
+      while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+        report "$line" || :
+      done
+    } 2>/dev/null
+
+    # report ORDER: gives the agent information that only this container can read. `check TOKEN` asks whether the process is
+    # exiting. Any other order asks for the memory limit.
+    report() {
+      if [ "$1" != "check $token" ]; then
+        cat /sys/fs/cgroup/memory.max >"$at.limit"
+      elif is_exiting; then
+        rm -f "$at.running"
+      fi
+    }
+
+    # Succeeds while the kernel frees the memory of the process, which it does before it reports the exit.
+    is_exiting() {
+      read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]
+    }
+
+    stop_reader() {
+      kill "${reader:-}" 2>/dev/null || :
+    }
+
+    kill_when_ordered() {
+      if await kill; then
+        kill -KILL "$server"
+      fi
+    }
+
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    # shellcheck disable=SC2317,SC2329 # Only a trap calls this function.
+    forward_signal() {
+      interrupted=yes
+      while kill -TERM "$server" 2>/dev/null; do
+        sleep 1
+      done &
+    }
+
+    # Sets `status` to the exit status of the process. If a signal interrupts `wait`, it returns over 128 and is repeated.
+    wait_for_exit() {
+      while :; do
+        status=0
+        interrupted=no
+        wait "$server" || status=$?
+        if [ "$interrupted" = no ] || [ "$status" -le 128 ]; then
+          break
+        fi
+      done
+    }
 
     # Process 1 of a container ignores every signal that it has no handler for.
-    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    trap 'stop_reader; exit 143' TERM INT
+
+    # The pipe is opened for writing too, so that reads never reach EOF.
     [ -p "$at.orders" ] || mkfifo "$at.orders"
-    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
-    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    exec 3<>"$at.orders"
+
+    # The kernel's uuid file is missing in gVisor and constant in Sysbox.
+    token=$(mktemp -u "$at.XXXXXXXXXX")
     rm -f "$at.running"
     printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
     mv "$at.new" "$at.waiting"
@@ -1880,15 +2071,12 @@ data:
     mv "$at.waiting" "$at.running"
     "$@" 3<&- &
     server=$!
-    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-    trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
-    { await kill && kill -KILL "$server"; } &
+    trap forward_signal TERM INT
+    kill_when_ordered &
     reader=$!
-    until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
-      status=0 interrupted=no
-      wait "$server" || status=$?
-    done
-    kill "$reader" 2>/dev/null || :
+    wait_for_exit
+
+    stop_reader
     printf '%s %s\n' "$token" "$status" >"$at.new"
     mv "$at.new" "$at.ended"
     rm -f "$at.running"
@@ -1986,14 +2174,30 @@ data:
     # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
     # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
     set -eu
+
     at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
+
+    # Sets `seconds` to the node's uptime, which does not step when the wall clock does.
+    read_uptime() {
+      read -r seconds _ </proc/uptime || return
+      seconds=${seconds%.*}
+    }
+
+    has_time_left() {
+      read_uptime && [ "$seconds" -lt "$deadline" ]
+    }
+
+    is_running() {
+      [ -e "$RUN_DIR/redis.running" ]
+    }
+
+    is_running || exit 0
+    read_uptime
+    deadline=$((seconds + GRACE - 35))
+
     rm -f "$at.done"
     : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+    while has_time_left && [ ! -e "$at.done" ] && is_running; do
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
@@ -2204,9 +2408,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-3697227f
-      ConfigMap/shard-c-agent-cf307f4f
-      ConfigMap/shard-c-config-65cde2db
+      ConfigMap/shard-c-agent-91b8f353
+      ConfigMap/shard-c-agent-160c2378
+      ConfigMap/shard-c-agent-86fde21b
+      ConfigMap/shard-c-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -2443,7 +2648,7 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FENCE
+            - name: STRICT
               value: "no"
             - name: HOLDS_REPLIES
               value: "no"
@@ -2483,7 +2688,7 @@ spec:
               memory: 128Mi
             requests:
               cpu: 50m
-              memory: 32Mi
+              memory: 48Mi
           restartPolicy: Always
           securityContext:
             allowPrivilegeEscalation: false
@@ -2571,11 +2776,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-65cde2db
+                  name: shard-c-config-da0d9636
               - configMap:
-                  name: shard-c-agent-3697227f
+                  name: shard-c-agent-91b8f353
               - configMap:
-                  name: shard-c-agent-cf307f4f
+                  name: shard-c-agent-160c2378
+              - configMap:
+                  name: shard-c-agent-86fde21b
         - name: auth
           secret:
             defaultMode: 288
