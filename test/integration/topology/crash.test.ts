@@ -58,7 +58,8 @@ it('never lets a master that restarts empty wipe its replicas', { tags: 'quick' 
   rehearsal.loseVolume(fresh);
   await rehearsal.crashPod(heir);
   rehearsal.start([fresh, heir]);
-  await rehearsal.until(async () => (await rehearsal.view.role(heir)) === 'master', 'the last master is not back');
+  // The lost volume may have helped to elect the missing server, so the last master waits for that server.
+  await rehearsal.until(() => rehearsal.log(heir, 'agent').includes('a volume is new'), 'the election does not wait');
   rehearsal.start([other]);
   expect(await rehearsal.healthy()).toBe(heir);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
