@@ -11,7 +11,9 @@ const scripts = ['src', 'test', 'tools', 'bench']
 const found = spawnSync('shellcheck', ['--version']).status === 0;
 
 it.skipIf(!found).each(scripts)('passes shellcheck: %s', (script) => {
-  const { status, stdout } = spawnSync('shellcheck', ['-s', 'sh', '-S', 'style', script], {
+  // The product's scripts must run in images without Bash.
+  const usesBash = script.startsWith('test/') && readFileSync(join(root, script), 'utf8').startsWith('#!/bin/bash');
+  const { status, stdout } = spawnSync('shellcheck', ['-s', usesBash ? 'bash' : 'sh', '-S', 'style', script], {
     cwd: root,
     encoding: 'utf8',
   });
