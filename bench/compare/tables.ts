@@ -39,7 +39,11 @@ export function summary(trials: Trials): string {
     (profile) => `\`${profile}\` lost ${lossOf(trials.filter(({ system }) => system === profile))}`,
   );
   const table = markdownTable(['Fault or cost', ...systems.map(titleOf)], [...faults, ...costs]);
-  return [...table, '', `Of the acknowledged writes in these trials, **${new Intl.ListFormat('en').format(losses)}**.`].join('\n');
+  return [
+    ...table,
+    '',
+    `Of the acknowledged writes in these trials, **${new Intl.ListFormat('en').format(losses)}**.`,
+  ].join('\n');
 }
 
 /** Returns the conditions of the trials, every figure with its range, and the failed trials. */
