@@ -36,6 +36,7 @@ it('rejects forbidden imports, including type imports, subfolders and indirect i
     'src/contract/policy.ts': "import { isIP } from 'node:net';",
     'src/contract/status.ts': "import type { Status } from '../programs/agent/status.js';",
     'src/contract/ports.ts': 'export const PORT = 6379;',
+    'simulator/world.ts': "import { PORT } from '../src/contract/ports.js';",
     'src/programs/agent/status.ts': 'export type Status = string;',
   });
   const violations = new Set(output.match(/(?<=error )\S+ \S+/g));

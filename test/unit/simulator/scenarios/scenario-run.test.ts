@@ -22,7 +22,8 @@ function eventsOf(
 }
 
 it('produces the same events for any step size', () => {
-  const often = eventsOf(7);
+  // The step divides the duration, so that both runs end at the same time.
+  const often = eventsOf(8);
   expect(often.length).toBeGreaterThan(40);
   expect(eventsOf(20_000)).toEqual(often);
 });
