@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck shell=bash
 # Implements `kubectl get` and `kubectl exec` for a rehearsal. The folder REHEARSAL has the pods, and each container's
 # environment. One `recover` makes about 20 calls, and a shell starts much faster than Node.js.
 set -eu
