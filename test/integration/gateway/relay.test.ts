@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
-import { Connection } from '../../../src/redis/connection.js';
+import { ask, Connection } from '../../../src/redis/connection.js';
 import { encode } from '../../../src/redis/encode.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
@@ -106,8 +106,9 @@ describe('the relay', () => {
     const reader = client();
     await reader.ready;
     const done = connection.send(command);
+    // Both a script and a pause keep this write from succeeding promptly.
+    await until(async () => expect((await ask(master.endpoint, ['SET', 'probe', '1'], 100)).kind).not.toBe('reply'));
     // The OK for MULTI needs a confirmation, unlike a BUSY error.
-    await sleep(150);
     expect(await reader.send(['MULTI'])).toMatchObject({ reply: 'OK' });
     expect([await done, reasons()]).toMatchObject([{ reply: 'OK' }, []]);
   });
@@ -194,6 +195,20 @@ describe('the relay', () => {
     await resume(other);
     await other.ask('REPLICAOF', host, String(heir.port));
     expect([await inherited, await lost]).toMatchObject([{ reply: 'OK' }, { kind: 'refused' }]);
+  });
+
+  it("closes a connection whose request waits on a hung master, once the master's peer has replaced it", async () => {
+    const master = await server();
+    const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
+    const { client, ports, reasons } = await relayTo(master);
+    await relayTo(heir, {}, PEER_A, ports.read);
+    const connection = client();
+    await connection.ready;
+    master.freeze();
+    const read = connection.send(['GET', 'key'], 20_000);
+    await heir.ask('REPLICAOF', 'NO', 'ONE');
+    await other.ask('REPLICAOF', host, String(heir.port));
+    expect([await read, reasons()]).toMatchObject([{ kind: 'refused' }, ['role-changed']]);
   });
 
   it('needs two peers if two are required', async () => {

@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { serverBindOf } from '../../../src/programs/agent/clients/relay-access.js';
 import { ask } from '../../../src/redis/connection.js';
@@ -41,9 +40,12 @@ async function startSentinel(master: PlainServer, masterHost: string) {
   };
 }
 
-async function confirmations(master: PlainServer): Promise<number> {
-  return Number(/^cmdstat_spublish:calls=(\d+)/m.exec(String(await master.ask('INFO', 'commandstats')))?.[1]);
+async function calls(server: PlainServer, command: string): Promise<number> {
+  const statistics = String(await server.ask('INFO', 'commandstats'));
+  return Number(new RegExp(`^cmdstat_${command}:calls=(\\d+)`, 'm').exec(statistics)?.[1] ?? 0);
 }
+
+const confirmations = (master: PlainServer) => calls(master, 'spublish');
 
 /** An echoing session may cause 10 confirmations per second. A loop causes about one for each round trip of the test. */
 function untilCalm(master: PlainServer) {
@@ -70,7 +72,9 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     const replicas = await startSentinel(master, podIp);
     const listed = async () => (await replicas()).filter(({ port }) => announced.includes(port));
     await until(async () => expect(await listed()).toHaveLength(2));
-    await sleep(1500);
+    // The Sentinel reconfigures a false replica after four of these hello messages.
+    const enough = (await calls(master, 'publish')) + 15;
+    await until(async () => expect(await calls(master, 'publish')).toBeGreaterThanOrEqual(enough));
     expect(await master.ask('INFO', 'replication')).toContain('role:master');
     await master.ask('SET', 'key', 'copied');
     for (const stranger of strangers) await until(async () => expect(await stranger.ask('GET', 'key')).toBe('copied'));

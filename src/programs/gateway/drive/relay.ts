@@ -83,6 +83,8 @@ export class Relay {
   private readonly groups: GroupCommit;
   private isScheduled = false;
   private isWatching = false;
+  /** Whether no reply has arrived since the last request was forwarded. */
+  private awaitsReply = false;
   private readonly askedPeers = new Set<string>();
   private readonly drains: (() => void)[] = [];
   private suspension?: object;
@@ -98,12 +100,17 @@ export class Relay {
 
   /** Calls `forward` when the request that just arrived should go to the server. Keeps the order. */
   submit(forward: () => void): void {
-    this.groups.submit(forward);
+    this.watch();
+    this.groups.submit(() => {
+      this.awaitsReply = true;
+      forward();
+    });
   }
 
   /** Calls `release` once the reply that just arrived is safe to send, or else closes the session. Keeps the order. */
   hold(session: RelaySession, release: () => void): void {
     if (!this.sessions.has(session)) return;
+    this.awaitsReply = false;
     this.collect().replies.push({ session, release });
     if (this.tenure?.role === 'master') this.groups.replyHeld();
   }
@@ -391,6 +398,11 @@ export class Relay {
     this.isWatching = true;
     this.host.after(STALL_MS, () => {
       this.isWatching = false;
+      // A hung server and a blocking command both cause silence. An empty batch is confirmed only in the second case.
+      if (this.awaitsReply && this.batches.length === 0) {
+        this.awaitsReply = false;
+        this.collect();
+      }
       const [oldest] = this.batches;
       if (!oldest) return;
       const waitedMs = this.host.now() - oldest.since;

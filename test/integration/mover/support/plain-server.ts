@@ -84,6 +84,11 @@ export class PlainServer {
     return this.ask('EVAL', `local r = redis.call ${script}`, '0');
   }
 
+  /** Makes the process hang. Its connections stay open. */
+  freeze(): void {
+    this.process?.kill('SIGSTOP');
+  }
+
   /** Stops the process and keeps its files, so that it can be started again. */
   async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const { process } = this;

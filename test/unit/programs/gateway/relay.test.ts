@@ -235,6 +235,13 @@ describe('a request', () => {
     expect(host.hold('a').advance(2).reply(master(), { count: 2 }).submit('b').takeEvents()).toBe(events);
   });
 
+  it('causes one confirmation if it blocks, and no further one if it gets a reply', () => {
+    const blocked = serving().submit('a').advance(250);
+    expect(blocked.outstanding()).toEqual([CONFIRMATION]);
+    expect(blocked.reply(master()).advance(60_000).outstanding()).toEqual(['']);
+    expect(serving().submit('a').hold('a').reply(master()).advance(60_000).outstanding()).toEqual(['']);
+  });
+
   it('is forwarded at the start of a drain, so that the drain includes its reply', () => {
     expect(confirming(10).submit('b').drain().takeEvents()).toBe('a suspended, b suspended, b forwarded');
   });
@@ -284,6 +291,15 @@ describe('the end of a tenure', () => {
     expect(host.closures).toEqual(['2 role-changed: one has become the master']);
     host.accept('c', 'read').reply(REPLICA, SPARE).replyAsPeer(newMaster(999)).reply(REPLICA);
     expect(host.takeEvents()).toBe('a closed, b closed, c admitted');
+  });
+
+  it.each([
+    ['at once', () => serving().submit('a')],
+    ['after a confirmed reply', () => serving().submit('a').hold('a').reply(master()).advance(100).submit('a')],
+    ['after a delay', () => serving().hold('a').advance(10).reply(master(), { count: 2 }).submit('b').reply(master())],
+  ])('is detected if the master hangs on a request that was forwarded %s', (_, prepare) => {
+    const host = prepare().advance(500).replyAsPeer(newMaster(999));
+    expect(host.closures).toEqual(['2 role-changed: one has become the master']);
   });
 
   it('cancels a pending retry', () => {
