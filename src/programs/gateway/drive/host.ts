@@ -36,13 +36,13 @@ export interface RelayLink {
   publish(done: (failure?: Failure) => void): void;
   /**
    * Waits up to `RELAY_WAIT_MS` until that many replicas have the link's last `publish()`.
-   * @param needsFsync whether `WAITAOF` would follow a `WAIT`. It is only a hint, and is valid after the last `info()`.
+   * @param expectsFsync whether `WAITAOF` is likely to follow a `WAIT`. It affects only speed.
    */
   wait(
     command: WaitCommand,
     replicas: number,
     done: (result: WaitResult | Failure) => void,
-    needsFsync: () => boolean,
+    expectsFsync: boolean,
   ): void;
   close(): void;
 }

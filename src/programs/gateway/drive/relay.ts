@@ -20,6 +20,11 @@ const RETRY_MS = 10;
 const NEW_MASTER_POLL_MS = 25;
 /** How long requests stay suspended after a drain, so that the agent has time to pause the master. */
 const SUSPEND_MS = 1000;
+/**
+ * After this many confirmations with writes, the relay expects another write. If it is wrong, a read takes one more round
+ * trip. With 1, that would apply to every read of a client that alternates between reads and writes.
+ */
+const STEADY_WRITES = 2;
 const TENURE_ENDED = "the server's role or replication ID has changed";
 
 /** The replies and new clients that arrived between two requests for the server's offset. */
@@ -80,6 +85,8 @@ export class Relay {
   private nextMarker?: Marker;
   /** The `fileVersion` of the last confirmed marker. A majority has that data on disk. */
   private confirmedVersion?: string;
+  /** The number of confirmations in a row that included a write. */
+  private writesInARow = 0;
   private readonly groups: GroupCommit;
   private isScheduled = false;
   private isWatching = false;
@@ -229,6 +236,7 @@ export class Relay {
       const done = (result: WaitResult) => {
         const next = nextWait(result, access, marker.offset, needsFsync());
         if (!next) {
+          this.writesInARow = needsFsync() ? this.writesInARow + 1 : 0;
           this.confirmedVersion = marker.fileVersion;
           this.groups.observeConfirmation(host.now() - marker.sentAt);
           return this.release(result, this.batches.indexOf(marker.batch) + 1);
@@ -241,7 +249,9 @@ export class Relay {
         else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
         else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
       };
-      link.wait(command, replicas, this.ifSameTenure(marker, done), needsFsync);
+      // Waiting for the marker's INFO would cost a second write to the server, and a tenth of the relay's throughput.
+      const expectsFsync = marker.offset === Infinity ? this.writesInARow >= STEADY_WRITES : needsFsync();
+      link.wait(command, replicas, this.ifSameTenure(marker, done), expectsFsync);
     };
     this.confirmation = marker;
     wait('WAIT', access.required, access.timeoutMs);
@@ -340,6 +350,7 @@ export class Relay {
     close([...this.sessions].filter((session) => !waiting.has(session)));
     this.sessions.clear();
     this.groups.startGroup();
+    this.awaitsReply = false;
     this.tenure = undefined;
     this.link?.close();
     this.spareLink?.close();

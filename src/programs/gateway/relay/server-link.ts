@@ -27,7 +27,6 @@ export class ServerLink implements RelayLink {
   private hasWaitAof = true;
   /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
   private hasTools = true;
-  private pendingInfo?: Promise<void>;
 
   constructor(endpoint: Endpoint) {
     const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
@@ -46,10 +45,7 @@ export class ServerLink implements RelayLink {
   }
 
   info(done: (view: ReplicationView | Failure) => void): void {
-    this.pendingInfo = this.connection.send(INFO_WITH_FILE).then((outcome) => {
-      this.pendingInfo = undefined;
-      done(viewOf(outcome));
-    });
+    void this.connection.send(INFO_WITH_FILE).then((outcome) => done(viewOf(outcome)));
   }
 
   publish(done: (failure?: Failure) => void): void {
@@ -63,25 +59,20 @@ export class ServerLink implements RelayLink {
     command: WaitCommand,
     replicas: number,
     done: (result: WaitResult | Failure) => void,
-    needsFsync: () => boolean,
+    expectsFsync: boolean,
   ): void {
     const { connection } = this;
     const limits = [String(replicas), String(RELAY_WAIT_MS)];
     const waiting = connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), ...limits]);
-    const sendRest = () => {
-      // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
-      if (command === 'WAIT' && this.hasWaitAof && !this.hasTools && needsFsync())
-        void connection.send(['WAITAOF', '1', ...limits]);
-      void Promise.all([
-        waiting,
-        // This WAITAOF does not block, so it describes the same replicas as INFO.
-        this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
-        connection.send(INFO),
-      ]).then(([waited, counts, info]) => done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited));
-    };
-    // The reply to INFO arrives while WAIT is still blocked, so waiting for it adds no latency.
-    if (this.pendingInfo) void this.pendingInfo.then(sendRest);
-    else sendRest();
+    // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
+    if (command === 'WAIT' && expectsFsync && this.hasWaitAof && !this.hasTools)
+      void connection.send(['WAITAOF', '1', ...limits]);
+    void Promise.all([
+      waiting,
+      // This WAITAOF does not block, so it describes the same replicas as INFO.
+      this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
+      connection.send(INFO),
+    ]).then(([waited, counts, info]) => done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited));
   }
 
   private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {

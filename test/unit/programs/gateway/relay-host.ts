@@ -15,6 +15,8 @@ type Result = WaitResult | Failure;
 /** A connection on which the test replies to each command. */
 class ScriptedLink implements RelayLink {
   isClosed = false;
+  /** The hint of the last wait. */
+  expectsFsync?: boolean;
   readonly calls: { readonly command: string; readonly done: (result: Result) => void }[] = [];
 
   info(done: (result: Result) => void): void {
@@ -25,7 +27,8 @@ class ScriptedLink implements RelayLink {
     this.calls.push({ command: 'PUBLISH', done: (result) => done('kind' in result ? result : undefined) });
   }
 
-  wait(command: string, replicas: number, done: (result: Result) => void): void {
+  wait(command: string, replicas: number, done: (result: Result) => void, expectsFsync: boolean): void {
+    this.expectsFsync = expectsFsync;
     this.calls.push({ command: `${command} ${replicas}`, done });
   }
 

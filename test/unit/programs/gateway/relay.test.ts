@@ -192,6 +192,18 @@ describe('after a confirmation from disk', () => {
     ).toBe('a released');
   });
 
+  it.each([
+    ['reads', ['first', 'first'], false],
+    ['a read and a write', ['first', 'second'], false],
+    ['two writes', ['second', 'third'], true],
+    ['two writes and a read', ['second', 'third', 'third'], false],
+  ])('the guess after %s affects only the hint, and never skips a needed fsync', (_, versions, expectsFsync) => {
+    const host = serving(onDisk);
+    for (const fileVersion of versions) host.hold('a').reply({ ...onDisk, fileVersion });
+    expect(host.hold('a').links[0]?.expectsFsync).toBe(expectsFsync);
+    expect(host.reply({ ...inMemory, fileVersion: 'last' }).outstanding()).toEqual(['WAITAOF 1']);
+  });
+
   it('the same file version proves nothing in the next tenure', () => {
     const next = { ...inMemory, replicationId: 'new' };
     const host = serving(onDisk).accept('c').reply(next).reply(next, SPARE).reply(next, SPARE);
