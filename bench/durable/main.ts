@@ -4,17 +4,21 @@
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
 //               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
 //   --targets   Profiles, and `bare` for one server with `appendfsync always`.
-//   --baseline  Adds `durable` from another checkout. Both checkouts must be built.
+//   --baseline  Adds `durable` from another checkout, and the median ratio of the two within a round. Both checkouts must be
+//               built. If the machine's speed varies, use many short rounds: `0/0 --rounds 60 --seconds 0.2`.
 //   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { Endpoint } from '../../src/redis/endpoint.js';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
+import { shuffled } from '../../test/e2e/cluster/support/random.js';
 import { runLoad } from './load.js';
 import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
 /** To count steps, each is made so slow that nothing else matters. */
 const STEP_MS = 50;
+const WARM_UP_SECONDS = 2;
+const BASELINE = 'durable (baseline)';
 const DEFAULT_PARTS = ['fsyncs', 'round-trips', '0/0', '1/1', '5/1'];
 
 type Figures = Readonly<Record<string, number>>;
@@ -41,9 +45,9 @@ export async function main(args: readonly string[]): Promise<number> {
   try {
     for (const name of values.targets.split(','))
       targets.set(name, await (name === 'bare' ? startBareServer(engine) : startTopology('.', name, engine)));
-    if (baseline) targets.set('durable (baseline)', await startTopology(baseline, 'durable', engine));
+    if (baseline) targets.set(BASELINE, await startTopology(baseline, 'durable', engine));
     // This warms up the JIT compilers.
-    for (const { endpoint } of targets.values()) await measureSpeed(await endpoint(), seconds);
+    for (const { endpoint } of targets.values()) await measureSpeed(await endpoint(), WARM_UP_SECONDS);
     for (const part of parts) await runPart(part, targets, Number(values.rounds), seconds);
     return 0;
   } finally {
@@ -64,17 +68,23 @@ async function runPart(part: Part, targets: ReadonlyMap<string, Target>, rounds:
   const results: { readonly name: string; readonly figures: Figures }[] = [];
   for (const target of targets.values()) await target.delay(part);
   for (let round = 1; round <= rounds; round++) {
-    for (const [name, { endpoint }] of targets) {
+    for (const [name, { endpoint }] of shuffled([...targets], round)) {
       const figures = await part.measure(await endpoint(), seconds);
       console.error(`${part.title}, round ${round}, ${name}: ${Object.values(figures).map(format).join(' ')}`);
       results.push({ name, figures });
     }
   }
   const columns = Object.keys(results[0]?.figures ?? {});
-  const rows = [...targets.keys()].map((name) => {
-    const own = results.filter((result) => result.name === name);
-    return [name, ...columns.map((column) => format(median(own.map(({ figures }) => figures[column] as number))))];
-  });
+  const series = (name: string, column: string) =>
+    results.filter((result) => result.name === name).map(({ figures }) => figures[column] as number);
+  const row = (title: string, values: (column: string) => number[]) => [
+    title,
+    ...columns.map((column) => format(median(values(column)))),
+  ];
+  const ratios = (column: string) =>
+    series('durable', column).map((figure, round) => figure / (series(BASELINE, column)[round] as number));
+  const rows = [...targets.keys()].map((name) => row(name, (column) => series(name, column)));
+  if (targets.has('durable') && targets.has(BASELINE)) rows.push(row('durable / baseline', ratios));
   console.log(
     `${markdownTable([part.title, ...columns], rows).join('\n')}\nload average ${loadavg()[0]?.toFixed(1)}\n`,
   );
