@@ -52,7 +52,7 @@ const agentRules = [
     'common',
     'protocol',
     `(state|${SUBJECTS})`,
-    'loop/(decide/agent|executor)',
+    'loop/(decide/agent|executor|background-tasks)',
     'agent',
     'http',
     'commands',

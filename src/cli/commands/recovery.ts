@@ -37,7 +37,7 @@ export const cutoverCommand = topologyCommand('cutover', {
   )
   .option(
     '--writers-stopped',
-    'instead of pausing writes, check that none arrive; stop all writers first (for managed services)',
+    'instead of pausing writes, check that none arrive; stop all writers first (experimental, for managed services)',
   )
   .option('--ignore-clients', "continue even if the topology's NetworkPolicy would block a connected client")
   .addOption(

@@ -27,7 +27,7 @@ interface ProfileValues {
   readonly maxLag: Duration;
   readonly fsync: 'always' | 'everysec' | 'none';
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** Whether only a server with every confirmed write may become master, and an isolated master pauses writes. */
+  /** Whether only a server that provably has every confirmed write may become master. See docs/protocol.md. */
   readonly strict: boolean;
   /**
    * Whether a proxy in each pod (the relay) delays every reply until enough replicas have all of the master's earlier

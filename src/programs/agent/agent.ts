@@ -1,68 +1,46 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, watch } from 'node:fs';
 import { join } from 'node:path';
-import type { PasswordStatus } from '../../contract/agent-status.js';
-import { usesLease } from '../../contract/policy.js';
 import type { ElectedData } from '../../contract/recovery.js';
 import type { AgentContext } from './agent-context.js';
 import { mayAdmitClients } from './clients/decide/client-admission.js';
-import { ReadAdmission } from './clients/read-admission.js';
-import { RelayAccessWriter } from './clients/relay-access.js';
 import { listenHostOf } from './config/agent-settings.js';
-import { SettingsGuard } from './config/settings-guard.js';
-import { ExporterPasswords } from './credentials/exporter-passwords.js';
-import { PasswordRotation, rotatablePasswords } from './credentials/password-rotation.js';
-import { UserPasswordRotation } from './credentials/user-password-rotation.js';
 import { replicaLogin } from './election/decide/replica-login.js';
 import { OverrideRequest, overridePath } from './election/override-request.js';
 import { PromotionRequest } from './election/promotion-request.js';
 import { RoleChanger } from './election/role-changer.js';
 import { takeSwitchoverRequest } from './election/switchover-request.js';
 import { Engines } from './engine/engines.js';
-import { ExitWatch } from './engine/exit-watch.js';
 import { Lifecycle } from './engine/lifecycle.js';
 import { LocalServer } from './engine/local-server.js';
 import type { RespQuery } from './engine/resp-connection.js';
 import { RestartSnapshot } from './engine/restart-snapshot.js';
-import { SnapshotConversion } from './engine/snapshot-conversion.js';
 import { STATE_FILE } from './engine/state-file.js';
-import { leaseEvents, sentinelEvents } from './engine/subscription.js';
 import { SocketTransport } from './engine/transport.js';
-import { ClockSkewMonitor } from './health/clock-skew.js';
 import { GatewayMonitor } from './health/gateway-monitor.js';
-import { MemoryLimitMonitor } from './health/memory-limit.js';
-import { WorkloadMonitor } from './health/workload.js';
-import { awaitsElection, type Decision } from './loop/decide/agent.js';
+import { BackgroundTasks, MAX_OBSERVATION_AGE_MS } from './loop/background-tasks.js';
+import type { Decision } from './loop/decide/agent.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './loop/drive/driver.js';
 import { Periodic } from './loop/drive/periodic.js';
 import { Executor } from './loop/executor.js';
-import { AddressRepair } from './peers/address-repair.js';
-import { hasAddressChanged } from './peers/dns.js';
 import { PeerNetwork } from './peers/peer-network.js';
 import type { EpochRecord } from './protocol/state.js';
 import { type IncarnationEndpoint, PodIncarnation } from './receiving/incarnation.js';
 import { ReceivedRecorder } from './receiving/received-recorder.js';
 import { Counters } from './report/counters.js';
 import type { WaitTracker } from './report/log.js';
-import type { StaleVotesDriver } from './sentinel/drive/stale-votes.js';
 import { SentinelOrders } from './sentinel/sentinel-orders.js';
-import { watchStaleVotes } from './sentinel/stale-votes.js';
 import { type AgentEvent, event } from './state/events.js';
 import type { Memory } from './state/memory.js';
 import type { AgentReport, ObservedState } from './state/observed-state.js';
 import type { Substitute } from './state/orders.js';
-import { hasDiscardedData } from './state/position.js';
 import { activeOverride } from './state/reports.js';
 import type { SavedMemory } from './state/saved-memory.js';
-import { freshInfo, reportedMaster, runningInfo } from './state/views.js';
+import { freshInfo, runningInfo } from './state/views.js';
 import { DataGuard } from './storage/data-guard.js';
 import { RecordFile } from './storage/record-file.js';
 import { hasStagedFiles, removeStagedFiles, useStagedFiles } from './storage/staged-files.js';
 import { VolumeFacts } from './storage/volume-writes.js';
-import { CertificateRenewal } from './tls/certificate-renewal.js';
-
-/** The maximum age of a reply that the agent still relies on. The pod's server is polled once per second. */
-const MAX_OBSERVATION_AGE_MS = 5000;
 
 /** How often the pod's memory volume is checked although inotify reports its changes, in case an event is lost. */
 const FILE_CHECK_INTERVAL_MS = 10_000;
@@ -74,34 +52,11 @@ const FILE_POLL_MS = 100;
 /** The pause after a failed write to the volume, which keeps the agent from retrying in a tight loop. */
 const FAILED_SAVE_DELAY_MS = 1000;
 
-/** A periodic task that runs alongside the decision loop. */
-interface PeriodicTask {
-  /** Does any work that is due, and returns the time of the next run. */
-  tick(now: number): number;
-}
-
 /** The agent of one pod. It connects the main loop (`Driver`) to real sockets, files and timers. */
 export class Agent implements DriverHost {
   readonly clock: AgentContext['clock'];
   readonly counters = new Counters();
-  /** The handlers for password changes, one for each distinct password of the topology. */
-  readonly passwordRotations: readonly PasswordRotation[];
-  /** Puts renewed certificates into use. Undefined without TLS. */
-  readonly renewal?: CertificateRenewal;
-  /**
-   * Restarts a Sentinel that keeps counting old `master_down` votes, or lists a foreign replica that has left. Undefined
-   * if the pod has no Sentinel.
-   */
-  readonly staleVotes?: StaleVotesDriver;
-  /** Measures clock skew. Undefined in a pod without a server. */
-  readonly clockSkew?: ClockSkewMonitor;
-  /** Watches the server's memory limit. Undefined in a pod without a server. */
-  readonly memoryLimit?: MemoryLimitMonitor;
-  /** Reads the server's memory, clients and traffic. Undefined in a pod without a server. */
-  readonly workload?: WorkloadMonitor;
-  /** Password rotation for users that have their own Secret. */
-  readonly userPasswordRotation?: UserPasswordRotation;
-  readonly settingsGuard: SettingsGuard;
+  readonly tasks: BackgroundTasks;
   /** The time of the last decision, by `Clock.realNow()`. */
   decidedAt = -Infinity;
   electedWith?: ElectedData;
@@ -120,7 +75,6 @@ export class Agent implements DriverHost {
   private gateway?: GatewayMonitor;
   /** The passwords that were valid when the agent last gave the server its role. */
   private rolePasswords?: string;
-  private readonly tasks: readonly PeriodicTask[];
   private fileCheck = new Periodic(FILE_CHECK_INTERVAL_MS);
   private stalledAt?: number;
   private timer?: NodeJS.Timeout;
@@ -134,7 +88,7 @@ export class Agent implements DriverHost {
     waiting: WaitTracker,
     private readonly whenDecided: () => void,
   ) {
-    const { settings, plan, clock, tlsStore, userPasswords, accounts, passwords, sentinelPasswords, log } = context;
+    const { settings, plan, clock, log } = context;
     this.clock = clock;
     this.transport = new SocketTransport(context);
     const { servers, sentinels } = this.transport;
@@ -146,7 +100,7 @@ export class Agent implements DriverHost {
       () => this.driver.peers.isLocalConnected,
       () => this.filesChanged(),
     );
-    const { redis, sentinel, volume } = this.lifecycle;
+    const { redis, sentinel } = this.lifecycle;
     const now = clock.now();
     if (this.fileCheck.startIfDue(now)) this.lifecycle.poll(now);
     const savedMemory = this.lifecycle.loadState();
@@ -200,67 +154,14 @@ export class Agent implements DriverHost {
       this.restartSnapshot,
       this.guard,
     );
-    this.passwordRotations = rotatablePasswords(context).map(
-      (password) => new PasswordRotation(context, password, this.transport, peers.sentinels, orders),
-    );
-    const sentinelRuns = () => sentinel.process.state === 'running';
-    const killSentinel = () => this.executor.execute({ do: 'end-sentinel' });
-    this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, this.transport, sentinelRuns, killSentinel);
-    this.userPasswordRotation =
-      userPasswords && new UserPasswordRotation(context, userPasswords, accounts, this.transport);
-    if (plan.hasSentinel) {
-      this.staleVotes = watchStaleVotes(context, this.transport, sentinelRuns, killSentinel);
-    }
-    if (plan.hasServer) {
-      this.clockSkew = new ClockSkewMonitor(context, servers);
-      this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
-      this.workload = new WorkloadMonitor(context, servers, redis.process, () => this.shouldAcceptWrites);
-    }
-    this.settingsGuard = new SettingsGuard(context, this.transport, {
-      lastView: () => peers.sentinels.get(plan.nearest)?.view,
-      killSentinel,
-      downAfter: () => (this.memory.downAfter.isConfirmed ? this.memory.downAfter.ms : undefined),
-      restoreDownAfter: () => this.driver.reapply('down-after'),
-      wasWritable: () => {
-        if (runningInfo(this.observed)?.role === 'replica') this.driver.observed.divergedRun = this.observed.server.run;
-      },
-      isFollower: () => this.memory.member.report?.hasCaughtUp === true,
-      overridesAof: () => volume.isConverting || this.mayLackData,
+    this.tasks = new BackgroundTasks(context, {
+      driver: this.driver,
+      transport: this.transport,
+      lifecycle: this.lifecycle,
+      executor: this.executor,
+      sentinelOrders: orders,
       log: (event) => this.log(event),
     });
-    const tasks: (PeriodicTask | undefined | false)[] = [
-      this.peerNetwork,
-      sentinelEvents(context, () => peers.expireNearest()),
-      usesLease(plan) && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
-      ...this.passwordRotations,
-      this.userPasswordRotation,
-      new ExporterPasswords(settings, passwords, sentinelPasswords, log),
-      this.renewal,
-      settings.gatewayPort !== undefined && new RelayAccessWriter(context),
-      this.staleVotes,
-      this.clockSkew,
-      this.memoryLimit,
-      this.workload,
-      plan.hasServer && new ExitWatch(redis, settings.memory, () => this.memory.saved.seenAsMaster),
-      this.settingsGuard,
-      plan.hasServer &&
-        new ReadAdmission(servers, this.observed, () => this.memory.member.role.role?.kind === 'leader'),
-      settings.snapshots &&
-        new SnapshotConversion(
-          context,
-          volume,
-          servers,
-          () => runningInfo(this.observed)?.loading === false,
-          (job) => this.executor.enqueueWrite('convert-data', job),
-        ),
-      hasAddressChanged(settings.runDir) &&
-        new AddressRepair(context, this.transport, {
-          isChangingMaster: () => this.isChangingMaster,
-          restartSentinel: killSentinel,
-          reapplyRole: () => this.driver.reapply('role'),
-        }),
-    ];
-    this.tasks = tasks.filter((task) => !!task);
   }
 
   get observed(): ObservedState {
@@ -278,12 +179,6 @@ export class Agent implements DriverHost {
   get incarnation(): IncarnationEndpoint | undefined {
     const { incarnation: driver } = this.driver;
     return driver && { driver, passwords: this.context.passwords };
-  }
-
-  /** The rotation state of each password, for the status report. */
-  get passwordStates(): Readonly<Record<string, PasswordStatus>> {
-    const own = this.passwordRotations.map(({ of, status }) => [of, status] as const);
-    return { ...Object.fromEntries(own), ...this.userPasswordRotation?.states };
   }
 
   /**
@@ -403,8 +298,7 @@ export class Agent implements DriverHost {
     if (this.fileCheck.startIfDue(now)) this.pollFiles(observed, now);
     this.promotionRequest.review(observed, this.memory.member.report);
     observed.override = this.overrideRequest.review(observed, this.memory.member.report);
-    let due = this.fileCheck.due;
-    for (const task of this.tasks) due = Math.min(due, task.tick(now));
+    const due = Math.min(this.fileCheck.due, this.peerNetwork.tick(now), this.tasks.tick(now));
     // The role of a master, or of a replica that the Sentinels may promote, includes the passwords of its replicas.
     const passwords = `${this.context.passwords.used} ${this.context.passwords.accepted}`;
     const kind = this.memory.member.role.role?.kind;
@@ -472,23 +366,6 @@ export class Agent implements DriverHost {
     this.guard.review();
     if (this.memory.member.report) this.receivedRecorder.update(observed, this.memory.member.report);
     this.whenDecided();
-  }
-
-  private get shouldAcceptWrites(): boolean {
-    const { saved, switchover, member } = this.memory;
-    const isPaused = saved.fenced || switchover.current !== undefined || member.isDeposed;
-    return runningInfo(this.observed)?.role === 'master' && !isPaused;
-  }
-
-  /** Whether enabling the AOF now could replace the file with incomplete data. */
-  private get mayLackData(): boolean {
-    return this.memory.saved.restart !== undefined || !runningInfo(this.observed) || hasDiscardedData(this.observed);
-  }
-
-  private get isChangingMaster(): boolean {
-    const { observed, memory } = this;
-    const { failoverInProgress } = reportedMaster(observed, observed.now - MAX_OBSERVATION_AGE_MS);
-    return failoverInProgress || memory.switchover.current !== undefined || awaitsElection(memory);
   }
 
   private pollFiles(observed: MutableObservedState, now: number): void {

@@ -241,7 +241,7 @@ export function metricsOf({ state, site, peer, lagSeconds }: BridgeStatus): stri
       states,
     ),
     gauge('active', 'Whether the site accepts writes.', site && flag(site.record.role === 'active')),
-    gauge('term', 'The term of the site: a counter that rises with each promotion.', site?.record.term),
+    gauge('term', 'The writer term of the site: a counter that rises with each promotion.', site?.record.term),
     gauge('lag_seconds', 'The standby is at most this many seconds behind the active site.', lagSeconds),
     gauge('peer_reachable', 'Whether the bridge of the other site replies.', flag(peer !== undefined)),
   ]);

@@ -4,7 +4,8 @@ import type { Check, CheckContext } from './check.js';
 import { Unhealthy } from './finding.js';
 import { runJob } from './job.js';
 
-const PURPOSE = 'contract';
+/** The end of the test key's name. Each run adds its own prefix, and deletes its keys afterwards. */
+const KEY_SUFFIX = 'contract';
 const VALUE = 'written by the verification';
 
 export const BASIC_CHECKS = [
@@ -22,7 +23,7 @@ async function getMissing({ client, keys }: CheckContext): Promise<string> {
 }
 
 async function setThenGet({ client, keys }: CheckContext): Promise<string> {
-  const key = keys.toWrite(PURPOSE);
+  const key = keys.toWrite(KEY_SUFFIX);
   expectReply('SET', await client.ask('SET', key, VALUE), 'OK');
   expectReply('GET of the key just set', await client.ask('GET', key), VALUE);
   expectReply('TTL of a key set without expiry', await client.ask('TTL', key), -1);
@@ -30,7 +31,7 @@ async function setThenGet({ client, keys }: CheckContext): Promise<string> {
 }
 
 async function delThenGet({ client, keys }: CheckContext): Promise<string> {
-  const key = keys.toWrite(PURPOSE);
+  const key = keys.toWrite(KEY_SUFFIX);
   expectReply('DEL of the test key', await client.ask('DEL', key), 1);
   expectReply('GET of the key just deleted', await client.ask('GET', key), null);
   return 'DEL removes the key, and GET returns null';

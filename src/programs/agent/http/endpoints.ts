@@ -63,7 +63,7 @@ export function createEndpoints(
     switchover: () => running()?.context,
     refresh: (timeoutMs) =>
       Promise.race([
-        Promise.all([volume?.refresh(), running()?.workload?.refresh()]),
+        Promise.all([volume?.refresh(), running()?.tasks.workload?.refresh()]),
         sleep(timeoutMs, undefined, { ref: false }),
       ]),
     metrics() {
@@ -87,7 +87,8 @@ export function createEndpoints(
       if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
       const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
+      const password =
+        agent.tasks.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
       const facts = factsOf(agent, volume);
       return {
         version: AGENT_STATUS_VERSION,
@@ -103,13 +104,13 @@ export function createEndpoints(
         switchovers: memory.switchover.results,
         electedWith: agent.electedWith,
         isCandidate: awaitsElection(memory),
-        why: { ...why, password, staleVotes: agent.staleVotes?.why },
+        why: { ...why, password, staleVotes: agent.tasks.staleVotes?.why },
         transition,
         ...(listeners.length > 0 && {
           listeners: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
         }),
-        ...(agent.renewal && { certificate: agent.renewal.status }),
-        passwords: agent.passwordStates,
+        ...(agent.tasks.renewal && { certificate: agent.tasks.renewal.status }),
+        passwords: agent.tasks.passwordStates,
         settingChanges: facts.settingChanges,
         needs,
         known: {
@@ -126,11 +127,11 @@ export function createEndpoints(
 const GATEWAY_DOWN = { reason: 'GatewayDown', message: 'the gateway, through which clients connect, is down.' };
 
 function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
-  const { observed, memory, workload, clock } = agent;
+  const { observed, memory, clock, tasks } = agent;
   const info = runningInfo(observed);
   const { step } = memory.clockStep;
   const { health, pending } = memory.disk;
-  const refusal = workload?.refusal ?? (observed.isGatewayDown ? GATEWAY_DOWN : undefined);
+  const refusal = tasks.workload?.refusal ?? (observed.isGatewayDown ? GATEWAY_DOWN : undefined);
   const { minReplicas } = observed.plan;
   return {
     master:
@@ -139,16 +140,16 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
         : undefined,
     isFenced: memory.saved.fenced,
     replication: info?.role === 'master' ? replicationFacts(observed, memory) : undefined,
-    workload: info && workload?.history.status(clock.now()),
+    workload: info && tasks.workload?.history.status(clock.now()),
     volume: volume?.last,
-    certificate: agent.renewal?.status,
+    certificate: tasks.renewal?.status,
     disk: { ...health, stalledSeconds: pending && (clock.now() - pending.since) / 1000 },
     clockStep: step && { ms: step.ms, secondsAgo: (clock.now() - step.at) / 1000 },
-    clockAheadMs: agent.clockSkew?.aheadMs,
-    memoryLimit: agent.memoryLimit?.status,
-    settingChanges: agent.settingsGuard.status,
-    changedUsers: info && workload?.changedUsers,
-    runtimeChanges: info && workload?.runtimeChanges,
+    clockAheadMs: tasks.clockSkew?.aheadMs,
+    memoryLimit: tasks.memoryLimit?.status,
+    settingChanges: tasks.settingsGuard.status,
+    changedUsers: info && tasks.workload?.changedUsers,
+    runtimeChanges: info && tasks.workload?.runtimeChanges,
   };
 }
 

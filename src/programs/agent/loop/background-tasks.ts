@@ -1,0 +1,172 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
+import { usesLease } from '../../../contract/policy.js';
+import type { AgentContext } from '../agent-context.js';
+import { ReadAdmission } from '../clients/read-admission.js';
+import { RelayAccessWriter } from '../clients/relay-access.js';
+import { SettingsGuard } from '../config/settings-guard.js';
+import { ExporterPasswords } from '../credentials/exporter-passwords.js';
+import { PasswordRotation, rotatablePasswords } from '../credentials/password-rotation.js';
+import { UserPasswordRotation } from '../credentials/user-password-rotation.js';
+import { ExitWatch } from '../engine/exit-watch.js';
+import type { Lifecycle } from '../engine/lifecycle.js';
+import type { RespQuery } from '../engine/resp-connection.js';
+import { SnapshotConversion } from '../engine/snapshot-conversion.js';
+import { leaseEvents, sentinelEvents } from '../engine/subscription.js';
+import type { SocketTransport } from '../engine/transport.js';
+import { ClockSkewMonitor } from '../health/clock-skew.js';
+import { MemoryLimitMonitor } from '../health/memory-limit.js';
+import { WorkloadMonitor } from '../health/workload.js';
+import { AddressRepair } from '../peers/address-repair.js';
+import { hasAddressChanged } from '../peers/dns.js';
+import type { StaleVotesDriver } from '../sentinel/drive/stale-votes.js';
+import type { SentinelOrders } from '../sentinel/sentinel-orders.js';
+import { watchStaleVotes } from '../sentinel/stale-votes.js';
+import type { AgentEvent } from '../state/events.js';
+import { hasDiscardedData } from '../state/position.js';
+import { reportedMaster, runningInfo } from '../state/views.js';
+import { CertificateRenewal } from '../tls/certificate-renewal.js';
+import { awaitsElection } from './decide/agent.js';
+import type { Driver } from './drive/driver.js';
+import type { Executor } from './executor.js';
+
+/** The maximum age of a reply that the agent still relies on. The pod's server is polled once per second. */
+export const MAX_OBSERVATION_AGE_MS = 5000;
+
+/** A periodic task that runs alongside the decision loop. */
+interface PeriodicTask {
+  /** Does any work that is due, and returns the time of the next run. */
+  tick(now: number): number;
+}
+
+/** The parts of the agent that the tasks use. */
+interface AgentParts {
+  readonly driver: Driver<RespQuery>;
+  readonly transport: SocketTransport;
+  readonly lifecycle: Lifecycle;
+  readonly executor: Executor;
+  readonly sentinelOrders: SentinelOrders;
+  /** Logs an event, and counts it for the metrics. */
+  readonly log: (event: AgentEvent) => void;
+}
+
+/** The rotations, monitors and repairs that run alongside the decision loop. Each pod has only those that it needs. */
+export class BackgroundTasks implements PeriodicTask {
+  /** The handlers for password changes, one for each distinct password of the topology. */
+  readonly passwordRotations: readonly PasswordRotation[];
+  /** Puts renewed certificates into use. Undefined without TLS. */
+  readonly renewal?: CertificateRenewal;
+  /**
+   * Restarts a Sentinel that keeps counting old `master_down` votes, or lists a foreign replica that has left. Undefined
+   * if the pod has no Sentinel.
+   */
+  readonly staleVotes?: StaleVotesDriver;
+  /** Measures clock skew. Undefined in a pod without a server. */
+  readonly clockSkew?: ClockSkewMonitor;
+  /** Watches the server's memory limit. Undefined in a pod without a server. */
+  readonly memoryLimit?: MemoryLimitMonitor;
+  /** Reads the server's memory, clients and traffic. Undefined in a pod without a server. */
+  readonly workload?: WorkloadMonitor;
+  /** Password rotation for users that have their own Secret. */
+  readonly userPasswordRotation?: UserPasswordRotation;
+  readonly settingsGuard: SettingsGuard;
+  private readonly driver: Driver<RespQuery>;
+  private readonly tasks: readonly PeriodicTask[];
+
+  constructor(context: AgentContext, parts: AgentParts) {
+    const { settings, plan, tlsStore, userPasswords, accounts, passwords, sentinelPasswords, log } = context;
+    const { driver, transport, lifecycle, executor, sentinelOrders } = parts;
+    const { redis, sentinel, volume } = lifecycle;
+    const { servers } = transport;
+    const { peers } = driver;
+    this.driver = driver;
+    this.passwordRotations = rotatablePasswords(context).map(
+      (password) => new PasswordRotation(context, password, transport, peers.sentinels, sentinelOrders),
+    );
+    const sentinelRuns = () => sentinel.process.state === 'running';
+    const killSentinel = () => executor.execute({ do: 'end-sentinel' });
+    this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, transport, sentinelRuns, killSentinel);
+    this.userPasswordRotation = userPasswords && new UserPasswordRotation(context, userPasswords, accounts, transport);
+    if (plan.hasSentinel) {
+      this.staleVotes = watchStaleVotes(context, transport, sentinelRuns, killSentinel);
+    }
+    if (plan.hasServer) {
+      this.clockSkew = new ClockSkewMonitor(context, servers);
+      this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
+      this.workload = new WorkloadMonitor(context, servers, redis.process, () => this.shouldAcceptWrites);
+    }
+    this.settingsGuard = new SettingsGuard(context, transport, {
+      lastView: () => peers.sentinels.get(plan.nearest)?.view,
+      killSentinel,
+      downAfter: () => (driver.memory.downAfter.isConfirmed ? driver.memory.downAfter.ms : undefined),
+      restoreDownAfter: () => driver.reapply('down-after'),
+      wasWritable: () => {
+        if (runningInfo(driver.observed)?.role === 'replica') driver.observed.divergedRun = driver.observed.server.run;
+      },
+      isFollower: () => driver.memory.member.report?.hasCaughtUp === true,
+      overridesAof: () => volume.isConverting || this.mayLackData,
+      log: parts.log,
+    });
+    const tasks: (PeriodicTask | undefined | false)[] = [
+      sentinelEvents(context, () => peers.expireNearest()),
+      usesLease(plan) && plan.hasServer && leaseEvents(context, () => driver.leaseRenewed()),
+      ...this.passwordRotations,
+      this.userPasswordRotation,
+      new ExporterPasswords(settings, passwords, sentinelPasswords, log),
+      this.renewal,
+      settings.gatewayPort !== undefined && new RelayAccessWriter(context),
+      this.staleVotes,
+      this.clockSkew,
+      this.memoryLimit,
+      this.workload,
+      plan.hasServer && new ExitWatch(redis, settings.memory, () => driver.memory.saved.seenAsMaster),
+      this.settingsGuard,
+      plan.hasServer &&
+        new ReadAdmission(servers, driver.observed, () => driver.memory.member.role.role?.kind === 'leader'),
+      settings.snapshots &&
+        new SnapshotConversion(
+          context,
+          volume,
+          servers,
+          () => runningInfo(driver.observed)?.loading === false,
+          (job) => executor.enqueueWrite('convert-data', job),
+        ),
+      hasAddressChanged(settings.runDir) &&
+        new AddressRepair(context, transport, {
+          isChangingMaster: () => this.isChangingMaster,
+          restartSentinel: killSentinel,
+          reapplyRole: () => driver.reapply('role'),
+        }),
+    ];
+    this.tasks = tasks.filter((task) => !!task);
+  }
+
+  /** The rotation state of each password, for the status report. */
+  get passwordStates(): Readonly<Record<string, PasswordStatus>> {
+    const own = this.passwordRotations.map(({ of, status }) => [of, status] as const);
+    return { ...Object.fromEntries(own), ...this.userPasswordRotation?.states };
+  }
+
+  tick(now: number): number {
+    let due = Infinity;
+    for (const task of this.tasks) due = Math.min(due, task.tick(now));
+    return due;
+  }
+
+  private get shouldAcceptWrites(): boolean {
+    const { saved, switchover, member } = this.driver.memory;
+    const isPaused = saved.fenced || switchover.current !== undefined || member.isDeposed;
+    return runningInfo(this.driver.observed)?.role === 'master' && !isPaused;
+  }
+
+  /** Whether enabling the AOF now could replace the file with incomplete data. */
+  private get mayLackData(): boolean {
+    const { observed, memory } = this.driver;
+    return memory.saved.restart !== undefined || !runningInfo(observed) || hasDiscardedData(observed);
+  }
+
+  private get isChangingMaster(): boolean {
+    const { observed, memory } = this.driver;
+    const { failoverInProgress } = reportedMaster(observed, observed.now - MAX_OBSERVATION_AGE_MS);
+    return failoverInProgress || memory.switchover.current !== undefined || awaitsElection(memory);
+  }
+}
