@@ -1,14 +1,16 @@
 import type { RelayHost } from './host.js';
 
 /**
- * A delayed request waits for two more round trips, which pays off only if an fsync takes longer. Constant writes hide
- * the time of a round trip, so it is assumed to be at most that between two zones.
+ * Groups pay off only if an fsync takes this long. A delayed request waits for two more round trips, which take up to 3 ms
+ * between zones. A busy CPU also causes shorter waits.
  */
-const MAX_ROUND_TRIP_MS = 1.5;
-/** A shorter wait is no sign of an fsync. */
-const MIN_FSYNC_MS = 1;
-/** The factor by which the estimated fsync time falls with each marker that was not delayed. */
-const DECAY = 0.9;
+const MIN_FSYNC_MS = 3;
+/**
+ * The estimated fsync time is the longest wait that `SLOW_MARKERS` of the last `RECENT_MARKERS` markers have reached. A slow
+ * disk delays about every second marker. A busy CPU delays only a few, and groups would lower its throughput by a fifth.
+ */
+const SLOW_MARKERS = 4;
+const RECENT_MARKERS = 16;
 /** How long a new group accepts requests in any case, in fsyncs. Clients that just got a reply can then join it. */
 const JOIN_FSYNCS = 0.75;
 /** The longest delay of a request, in fsyncs. If a group takes longer, the master's disk is not the cause. */
@@ -23,8 +25,9 @@ const MAX_DELAY_MS = 250;
  * the fsync of later writes. This class affects only speed: it never decides whether a reply is released.
  */
 export class GroupCommit {
+  private readonly markerWaits: number[] = [];
+  /** 0 if the disk is fast. */
   private fsyncMs = 0;
-  private roundTripMs = MAX_ROUND_TRIP_MS;
   private startedAt = -Infinity;
   private hasReplies = false;
   private delayed: (() => void)[] = [];
@@ -33,12 +36,10 @@ export class GroupCommit {
 
   /** Records how long a marker waited behind the master's writes, in milliseconds. */
   observeMarker(waitedMs: number): void {
-    this.fsyncMs = Math.max(Math.min(waitedMs, MAX_DELAY_MS), this.fsyncMs * DECAY);
-  }
-
-  /** Records the time from sending a marker to its confirmation, in milliseconds. It includes a round trip. */
-  observeConfirmation(tookMs: number): void {
-    this.roundTripMs = Math.min(this.roundTripMs, tookMs);
+    const { markerWaits } = this;
+    if (markerWaits.push(Math.min(waitedMs, MAX_DELAY_MS)) > RECENT_MARKERS) markerWaits.shift();
+    const longWaits = markerWaits.filter((ms) => ms >= MIN_FSYNC_MS).sort((one, other) => other - one);
+    this.fsyncMs = longWaits[SLOW_MARKERS - 1] ?? 0;
   }
 
   replyHeld(): void {
@@ -66,7 +67,7 @@ export class GroupCommit {
 
   private get isOpen(): boolean {
     const { fsyncMs } = this;
-    if (!this.hasReplies || fsyncMs < Math.max(MIN_FSYNC_MS, 2 * this.roundTripMs)) return true;
+    if (!this.hasReplies || fsyncMs === 0) return true;
     return this.host.now() < this.startedAt + JOIN_FSYNCS * fsyncMs;
   }
 }

@@ -40,7 +40,6 @@ interface Batch {
 interface Marker {
   /** The marker also covers all earlier batches. */
   readonly batch: Batch;
-  readonly sentAt: number;
   /** The master's offset just before the marker. Infinite until it has been read. */
   offset: number;
   /** The version of the master's file at that offset. */
@@ -204,7 +203,7 @@ export class Relay {
 
   private mark(link: RelayLink, tenure: ReplicationView): Marker {
     const sentAt = this.host.now();
-    const marker: Marker = { batch: this.batches.at(-1) as Batch, sentAt, offset: Infinity, isPublished: false };
+    const marker: Marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
     this.openBatch = undefined;
     const discard = (failure: Failure) => {
       if (this.nextMarker === marker) this.nextMarker = undefined;
@@ -238,7 +237,6 @@ export class Relay {
         if (!next) {
           this.writesInARow = needsFsync() ? this.writesInARow + 1 : 0;
           this.confirmedVersion = marker.fileVersion;
-          this.groups.observeConfirmation(host.now() - marker.sentAt);
           return this.release(result, this.batches.indexOf(marker.batch) + 1);
         }
         // The timeout does not include stalls of the server, and restarts while the replicas work through a backlog.

@@ -33,6 +33,13 @@ function serving(server = master()): ScriptedHost {
   return host.advance(1000);
 }
 
+/** Returns a relay that holds a reply for `a`. Its last `markers` markers have waited that long for the master. */
+function confirming(ms: number, view = master(), host = serving(view), markers = 4): ScriptedHost {
+  for (let earlier = 1; earlier < markers; earlier++) host.hold('a').advance(ms).reply(view).advance(1000);
+  host.takeEvents();
+  return host.hold('a').advance(ms).reply(view, { count: 2 });
+}
+
 /** Returns a relay whose master has crashed before it confirmed replies for `a` at offset 100 and `b` at 200. */
 function crashed(): ScriptedHost {
   const host = serving().hold('a').reply(master(100, 1)).hold('b').reply(master(200), SPARE).reply(DOWN);
@@ -212,9 +219,6 @@ describe('after a confirmation from disk', () => {
 });
 
 describe('a request', () => {
-  /** Returns a relay that holds a reply for `a`, whose marker has waited that long for the master. */
-  const confirming = (ms: number, view = master()) => serving(view).hold('a').advance(ms).reply(view, { count: 2 });
-
   it('waits until all held replies are confirmed if the disk is slow', () => {
     const host = confirming(10).hold('b').submit('c').submit('d').reply(master());
     expect(host.takeEvents()).toBe('a released');
@@ -223,7 +227,9 @@ describe('a request', () => {
   });
 
   it.each([
-    ['the disk is fast', () => confirming(0.5)],
+    ['the disk is fast', () => confirming(2.9)],
+    ['a busy CPU has delayed only a few markers', () => confirming(10, master(), serving(), 3)],
+    ['the disk has become fast again', () => confirming(0.5, master(), confirming(10).reply(master()), 13)],
     ['the master has not written', () => confirming(10, { ...master(), fileVersion: 'first' })],
     ['no reply is held', () => confirming(10).reply(master()).advance(100)],
   ])('does not wait if %s', (_, prepare) => {
@@ -231,20 +237,13 @@ describe('a request', () => {
   });
 
   it.each([
+    [3, 15],
     [10, 50],
     [5000, 250],
   ])('after an fsync of %i ms waits at most %i ms', (fsyncMs, limitMs) => {
     const host = confirming(fsyncMs).submit('b');
     expect(host.advance(limitMs - 1).takeEvents()).toBe('');
     expect(host.advance(1).takeEvents()).toBe('b forwarded');
-  });
-
-  it.each([
-    [0.5, 'a admitted'],
-    [1.5, 'a admitted, b forwarded'],
-  ])('with an fsync of 2 ms and a round trip of %d ms causes "%s"', (roundTripMs, events) => {
-    const host = new ScriptedHost().accept('a').reply(master()).advance(roundTripMs).reply(master());
-    expect(host.hold('a').advance(2).reply(master(), { count: 2 }).submit('b').takeEvents()).toBe(events);
   });
 
   it('causes one confirmation if it blocks, and no further one if it gets a reply', () => {
@@ -308,7 +307,7 @@ describe('the end of a tenure', () => {
   it.each([
     ['at once', () => serving().submit('a')],
     ['after a confirmed reply', () => serving().submit('a').hold('a').reply(master()).advance(100).submit('a')],
-    ['after a delay', () => serving().hold('a').advance(10).reply(master(), { count: 2 }).submit('b').reply(master())],
+    ['after a delay', () => confirming(10).submit('b').reply(master())],
   ])('is detected if the master hangs on a request that was forwarded %s', (_, prepare) => {
     const host = prepare().advance(500).replyAsPeer(newMaster(999));
     expect(host.closures).toEqual(['2 role-changed: one has become the master']);
