@@ -241,8 +241,10 @@ class SimulatedRelayLink implements RelayLink {
       gateway.send(gateway.host, () => gateway.receive(() => fail(this.failure)));
   }
 
-  info(done: (view: ReplicationView | Failure) => void): void {
-    this.send<ReplicationView>(done, (reply) => reply(viewOf(this.server)));
+  info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void {
+    this.send<ReplicationView>(done, (reply) =>
+      reply({ ...viewOf(this.server), ...(!withFile && { fileVersion: undefined }) }),
+    );
   }
 
   publish(done: (failure?: Failure) => void): void {

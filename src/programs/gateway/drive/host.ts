@@ -14,7 +14,7 @@ export interface ReplicationView {
   readonly offset: number;
   /** The replication ID from before the promotion, and how many bytes of that stream the server had. */
   readonly previous?: { readonly replicationId: string; readonly offset: number };
-  /** A value that changes with every write to the append-only file. Undefined if the file is off or being rewritten. */
+  /** A value that changes with every write to the append-only file. Undefined if it is unknown, as during a rewrite. */
   readonly fileVersion?: string;
   readonly linkUp: boolean;
   readonly replicas: readonly Omit<ListedReplica, 'lagMs'>[];
@@ -31,7 +31,8 @@ export type WaitCommand = 'WAIT' | 'WAITAOF';
 /** A pipelined connection to the pod's server. It never reconnects. Callbacks run later, in the order of the calls. */
 export interface RelayLink {
   readonly isClosed: boolean;
-  info(done: (view: ReplicationView | Failure) => void): void;
+  /** @param withFile whether to read `fileVersion` too */
+  info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void;
   /** Adds a command that changes no data to the replication stream. A write pause blocks it. */
   publish(done: (failure?: Failure) => void): void;
   /**

@@ -25,6 +25,12 @@ const SUSPEND_MS = 1000;
  * trip. With 1, that would apply to every read of a client that alternates between reads and writes.
  */
 const STEADY_WRITES = 2;
+/**
+ * Reading the file's version costs about 5% of the throughput, and saves nothing while clients keep writing. A busy relay
+ * then reads it in only `FILE_CHECKS` of every `FILE_CHECK_PERIOD` confirmations, and assumes a write in the others.
+ */
+const FILE_CHECKS = 3;
+const FILE_CHECK_PERIOD = 32;
 const TENURE_ENDED = "the server's role or replication ID has changed";
 
 /** The replies and new clients that arrived between two requests for the server's offset. */
@@ -84,7 +90,7 @@ export class Relay {
   private nextMarker?: Marker;
   /** The `fileVersion` of the last confirmed marker. A majority has that data on disk. */
   private confirmedVersion?: string;
-  /** The number of confirmations in a row that included a write. */
+  /** The number of confirmations in a row that may have included a write. */
   private writesInARow = 0;
   private readonly groups: GroupCommit;
   private isScheduled = false;
@@ -187,21 +193,24 @@ export class Relay {
       const covered = this.batches.length;
       this.confirmation = {};
       this.openBatch = undefined;
-      link.info(this.ifSameTenure(this.confirmation, (view) => this.checkRole(view, covered)));
+      link.info(
+        this.ifSameTenure(this.confirmation, (view) => this.checkRole(view, covered)),
+        false,
+      );
     } else if (nextMarker && spareLink?.isClosed === false) {
       [this.link, this.spareLink] = [spareLink, link];
       this.waitForMajority(spareLink, nextMarker);
-    } else this.waitForMajority(link, this.mark(link, this.tenure));
+    } else this.waitForMajority(link, this.mark(link, this.tenure, true));
   }
 
   private markAhead(): void {
     const { tenure, openBatch, nextMarker } = this;
     if (tenure?.role !== 'master' || !openBatch?.replies.length || nextMarker?.isPublished === false) return;
     if (this.spareLink?.isClosed !== false) this.spareLink = this.host.connect();
-    this.nextMarker = this.mark(this.spareLink, tenure);
+    this.nextMarker = this.mark(this.spareLink, tenure, this.writesInARow % FILE_CHECK_PERIOD < FILE_CHECKS);
   }
 
-  private mark(link: RelayLink, tenure: ReplicationView): Marker {
+  private mark(link: RelayLink, tenure: ReplicationView, withFile: boolean): Marker {
     const sentAt = this.host.now();
     const marker: Marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
     this.openBatch = undefined;
@@ -217,7 +226,7 @@ export class Relay {
         marker.batch.offset ??= view.offset;
         this.groups.observeMarker(hasWritten(this.confirmedVersion, view.fileVersion) ? this.host.now() - sentAt : 0);
       } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
-    });
+    }, withFile);
     link.publish((failure) => {
       marker.isPublished = !failure;
       if (failure) discard(failure);
@@ -247,7 +256,7 @@ export class Relay {
         else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
         else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
       };
-      // Waiting for the marker's INFO would cost a second write to the server, and a tenth of the relay's throughput.
+      // Waiting for the marker's INFO would cost a second write to the server.
       const expectsFsync = marker.offset === Infinity ? this.writesInARow >= STEADY_WRITES : needsFsync();
       link.wait(command, replicas, this.ifSameTenure(marker, done), expectsFsync);
     };

@@ -18,8 +18,24 @@ const KEEP_ALIVE_INTERVAL_MS = 1000;
 const INFO = ['INFO', 'replication'];
 const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
-  /^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
+  /^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
 const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
+/** The fields of `fileVersionOf`, in the server's order. It matches only if the file is on and is not being rewritten. */
+const FILE_FIELDS = new RegExp(
+  [
+    'rdb_changes_since_last_save:(\\d+)',
+    'rdb_last_save_time:(\\d+)',
+    'aof_enabled:1',
+    'aof_rewrite_in_progress:0',
+    'aof_rewrite_scheduled:0',
+    'aof_rewrites:(\\d+)',
+    'aof_current_size:(\\d+)',
+    'aof_buffer_length:(\\d+)',
+    'used_cpu_sys_children:(\\S+)',
+    'used_cpu_user_children:(\\S+)',
+  ].join('\\r.*?\\n'),
+  's',
+);
 
 /** One of the relay's own connections to the pod's server. */
 export class ServerLink implements RelayLink {
@@ -44,8 +60,8 @@ export class ServerLink implements RelayLink {
     this.connection.close();
   }
 
-  info(done: (view: ReplicationView | Failure) => void): void {
-    void this.connection.send(INFO_WITH_FILE).then((outcome) => done(viewOf(outcome)));
+  info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void {
+    void this.connection.send(withFile ? INFO_WITH_FILE : INFO).then((outcome) => done(viewOf(outcome)));
   }
 
   publish(done: (failure?: Failure) => void): void {
@@ -111,23 +127,28 @@ export function relayEndpoint(server: Address, access: RelayAccess, isPeer = fal
 function viewOf(outcome: Outcome): ReplicationView | Failure {
   if (outcome.kind !== 'reply') return outcome;
   const info = String(outcome.reply);
-  const [, replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
+  const [, role, links = '', replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
   if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
   return {
-    role: info.includes('\nrole:slave') ? 'replica' : 'master',
+    role: role === 'slave' ? 'replica' : 'master',
     replicationId,
     offset: Number(offset),
     // `second_repl_offset` is the first byte that does not belong to the previous stream.
     previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
     fileVersion: fileVersionOf(info),
-    linkUp: info.includes('\nmaster_link_status:up'),
-    replicas: Array.from(info.matchAll(REPLICA_FIELDS), ([, host = '', port, state = '', acknowledged]) => ({
-      host,
-      port: Number(port),
-      state,
-      offset: Number(acknowledged),
-    })),
+    linkUp: links.includes('master_link_status:up'),
+    replicas: replicasOf(links),
   };
+}
+
+/** Avoids `matchAll`, which copies the expression and takes twice as long. */
+function replicasOf(links: string): ReplicationView['replicas'] {
+  const replicas = [];
+  for (let match = REPLICA_FIELDS.exec(links); match; match = REPLICA_FIELDS.exec(links)) {
+    const [, host = '', port, state = '', offset] = match;
+    replicas.push({ host, port: Number(port), state, offset: Number(offset) });
+  }
+  return replicas;
 }
 
 /**
@@ -136,16 +157,8 @@ function viewOf(outcome: Outcome): ReplicationView | Failure {
  * of the server's child processes, which each rewrite increases and no command resets.
  */
 function fileVersionOf(info: string): string | undefined {
-  const field = (name: string) => {
-    const start = info.indexOf(`\n${name}:`);
-    return start < 0 ? NaN : Number.parseFloat(info.slice(start + name.length + 2));
-  };
-  if (field('aof_enabled') !== 1 || field('aof_rewrite_in_progress') !== 0 || field('aof_rewrite_scheduled') !== 0)
-    return undefined;
-  const parts = [
-    field('aof_current_size') + field('aof_buffer_length'),
-    ...['aof_rewrites', 'rdb_changes_since_last_save', 'rdb_last_save_time'].map(field),
-    field('used_cpu_sys_children') + field('used_cpu_user_children'),
-  ];
-  return parts.includes(NaN) ? undefined : parts.join();
+  const match = FILE_FIELDS.exec(info);
+  if (!match) return undefined;
+  const [, changes, savedAt, rewrites, written, buffered, systemSeconds, userSeconds] = match;
+  return `${Number(written) + Number(buffered)} ${rewrites} ${changes} ${savedAt} ${systemSeconds} ${userSeconds}`;
 }

@@ -19,8 +19,9 @@ class ScriptedLink implements RelayLink {
   expectsFsync?: boolean;
   readonly calls: { readonly command: string; readonly done: (result: Result) => void }[] = [];
 
-  info(done: (result: Result) => void): void {
-    this.calls.push({ command: 'INFO', done });
+  info(done: (result: Result) => void, withFile: boolean): void {
+    const unread = withFile ? {} : { fileVersion: undefined };
+    this.calls.push({ command: 'INFO', done: (result) => done({ ...result, ...unread }) });
   }
 
   publish(done: (failure?: Failure) => void): void {

@@ -211,6 +211,25 @@ describe('after a confirmation from disk', () => {
     expect(host.reply({ ...inMemory, fileVersion: 'last' }).outstanding()).toEqual(['WAITAOF 1']);
   });
 
+  it('a busy relay assumes writes for a while after a burst, and then reads the file version again', () => {
+    const host = serving(onDisk)
+      .hold('a')
+      .reply({ ...onDisk, fileVersion: '1' }, { count: 2 });
+    let link = 0;
+    /** Confirms the oldest marker after a later reply has arrived. Returns whether that needed an fsync. */
+    const needsFsync = (fileVersion: string) => {
+      host.hold('b').reply({ ...onDisk, fileVersion }, { link: 1 - link });
+      const waitsForDisk = host.reply({ ...inMemory, fileVersion }, { link }).outstanding()[link] === 'WAITAOF 1';
+      host.reply({ ...onDisk, fileVersion }, { link });
+      link = 1 - link;
+      return waitsForDisk;
+    };
+    expect(['2', '3', '4', '5', '6'].map(needsFsync)).not.toContain(false);
+    const reads = Array.from({ length: 40 }, () => needsFsync('6'));
+    expect(reads.slice(0, 25)).not.toContain(false);
+    expect(reads.slice(32)).not.toContain(true);
+  });
+
   it('the same file version proves nothing in the next tenure', () => {
     const next = { ...inMemory, replicationId: 'new' };
     const host = serving(onDisk).accept('c').reply(next).reply(next, SPARE).reply(next, SPARE);
