@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-91b8f353
-      ConfigMap/application-agent-160c2378
-      ConfigMap/application-agent-86fde21b
+      ConfigMap/application-agent-cff8ad83
+      ConfigMap/application-agent-f331911e
+      ConfigMap/application-agent-b7c0b646
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-91b8f353
+                  name: application-agent-cff8ad83
               - configMap:
-                  name: application-agent-160c2378
+                  name: application-agent-f331911e
               - configMap:
-                  name: application-agent-86fde21b
+                  name: application-agent-b7c0b646
         - name: auth
           secret:
             defaultMode: 288

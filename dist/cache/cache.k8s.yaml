@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-91b8f353
-      ConfigMap/cache-agent-160c2378
-      ConfigMap/cache-agent-86fde21b
+      ConfigMap/cache-agent-cff8ad83
+      ConfigMap/cache-agent-f331911e
+      ConfigMap/cache-agent-b7c0b646
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-8945ed21
       ConfigMap/cache-verify-983530ab
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-ef1b942f
+      Job.batch/cache-verify-84eaecdd
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-91b8f353
+                  name: cache-agent-cff8ad83
               - configMap:
-                  name: cache-agent-160c2378
+                  name: cache-agent-f331911e
               - configMap:
-                  name: cache-agent-86fde21b
+                  name: cache-agent-b7c0b646
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-ef1b942f
+  name: cache-verify-84eaecdd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-b7425886
+        redis-sentinel.cdk8s.io/verifies: cache-76c94b8a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

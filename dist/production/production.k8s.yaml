@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-91b8f353
-      ConfigMap/production-agent-160c2378
-      ConfigMap/production-agent-86fde21b
+      ConfigMap/production-agent-cff8ad83
+      ConfigMap/production-agent-f331911e
+      ConfigMap/production-agent-b7c0b646
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-8945ed21
       ConfigMap/production-verify-983530ab
-      Job.batch/production-verify-0d8e3011
+      Job.batch/production-verify-11e30ee3
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-91b8f353
+                  name: production-agent-cff8ad83
               - configMap:
-                  name: production-agent-160c2378
+                  name: production-agent-f331911e
               - configMap:
-                  name: production-agent-86fde21b
+                  name: production-agent-b7c0b646
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-0d8e3011
+  name: production-verify-11e30ee3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-ba22cd0c
+        redis-sentinel.cdk8s.io/verifies: production-c93f8b9f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
