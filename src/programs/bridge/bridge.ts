@@ -147,13 +147,11 @@ export class Bridge {
       await this.peerServer.listen();
       const observed = await this.local.observe();
       this.measure(observed);
-      const step = open && (await this.advance(open, observed));
+      const step = open && (await this.advance(open, observed).catch((error) => failStep(open, error)));
       problem = step?.text ?? '';
       if (step?.do !== 'save') await this.runRoutine(observed);
     } catch (error) {
       problem = (error as Error).message;
-      // A failed `follow` is not retried, because each retry would make a server fork, and could leave another dump.
-      if (open?.request.command === 'follow') open.outcome.reject(error as Error);
       if (!open) this.describe({ state: 'starting', text: problem });
     }
     if (open && performance.now() > open.deadline) open.outcome.reject(new Error(`The command timed out. ${problem}`));
@@ -226,6 +224,15 @@ export class Bridge {
     if (summary.text !== this.summary.text) this.log({ event: 'state', message: summary.text });
     this.summary = summary;
   }
+}
+
+/**
+ * A `follow` whose own step has failed is not retried, because each retry would make a server fork, and could leave another
+ * dump. A failed poll must not fail the command, which may already have taken effect.
+ */
+function failStep({ request, outcome }: OpenRequest, error: Error): never {
+  if (request.command === 'follow') outcome.reject(error);
+  throw error;
 }
 
 function lacksHead({ status, head }: ObservedSite): boolean {

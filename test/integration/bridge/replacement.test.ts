@@ -1,8 +1,9 @@
 // @module-tag long
 import { buffer } from 'node:stream/consumers';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { replicaDumps, SentinelSource } from '../../../src/programs/backup/take.js';
+import { LocalSite } from '../../../src/programs/bridge/local-site.js';
 import { deferred } from '../../../src/programs/runtime/task.js';
 import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';
@@ -77,7 +78,13 @@ it(
     await expect(west.send({ command: 'follow', skipDump: true })).rejects.toThrow('the other site is empty');
     await east.onMaster('MSET', 'a', '1', 'b', '2');
     await expect.poll(async () => (await west.status()).peer?.keys, SOON).toBe(2);
-    await west.send({ command: 'follow' });
+    // A poll that times out after the command has taken effect must not make the command fail.
+    const polls = vi.spyOn(LocalSite.prototype, 'observe');
+    onTestFinished(() => polls.mockRestore());
+    await west.send({ command: 'follow' }, ({ message }) => {
+      if (!message.startsWith('Replacing')) return;
+      for (let poll = 0; poll < 10; poll++) polls.mockRejectedValueOnce(new Error('No agent has replied.'));
+    });
     await expect.poll(() => keyCounts(west.rehearsal), SOON).toEqual([2, 2, 2]);
   },
 );

@@ -54,8 +54,10 @@ export function decideRequest(
   now: number,
 ): RequestStep {
   const { role, term } = site.record;
-  // A refusal means that nothing has changed, but this command may already have demoted the site.
-  if (request.command === 'demote' && role === 'demoted' && !peer) return wait(UNREACHABLE);
+  // A refusal means that nothing has changed, but this command may already have given the site its new role.
+  const mayHaveActed =
+    (request.command === 'demote' && role === 'demoted') || (request.command === 'follow' && role === 'standby');
+  if (mayHaveActed && !peer) return wait(UNREACHABLE);
   if (request.command === 'demote') return peer ? demote(site, peer, now) : refuse(UNREACHABLE);
   if (request.command === 'follow') return peer ? follow(site, peer, request.skipDump) : refuse(UNREACHABLE);
   if (role === 'active') {
