@@ -8,7 +8,7 @@ import { differencesBetween, readContents } from '../../support/compare-servers.
 import { Workload } from '../../support/workload.js';
 import { Link } from './support/link.js';
 import { podOf, type Reachable, RunningMover, receivingTopology, server, withReplica } from './support/migration.js';
-import { PROGRAMS, type Program } from './support/plain-server.js';
+import { type PlainServer, PROGRAMS, type Program } from './support/plain-server.js';
 
 /** The workload's TTLs are 1 to 5 seconds, so many keys expire while the mover lags. */
 const LAG_MS = 3000;
@@ -21,6 +21,14 @@ async function expectEqual(replica: Reachable, copy: Reachable): Promise<void> {
   const [expected, actual] = await Promise.all([readContents(replica.endpoint), readContents(copy.endpoint)]);
   expect(expected.size).toBeGreaterThan(50);
   expect(differencesBetween(expected, actual).filter((line) => !line.includes(MARKER_KEY))).toEqual([]);
+}
+
+async function blockWrites(server: PlainServer): Promise<void> {
+  // Valkey 9.1.0 never resumes a large pipeline that a pause has interrupted (valkey-io/valkey#4531).
+  if (server.program.name.startsWith('valkey 9')) server.freeze();
+  else await server.ask('CLIENT', 'PAUSE', `${LAG_MS}`, 'WRITE');
+  await sleep(LAG_MS);
+  server.thaw();
 }
 
 async function migrateUnderLag(from: Program, to: Program, rounds: number): Promise<void> {
@@ -54,7 +62,7 @@ async function migrateUnderLag(from: Program, to: Program, rounds: number): Prom
   await expectEqual(replica, target);
 
   await migration.until('moved');
-  await runWorkload(target, 3, () => source.ask('CLIENT', 'PAUSE', `${LAG_MS}`, 'WRITE').then(() => sleep(LAG_MS)));
+  await runWorkload(target, 3, () => blockWrites(source));
   await migration.cutOver('source');
   await expectEqual(podOf(rehearsal, 'cache-1'), source);
 }

@@ -89,6 +89,10 @@ export class PlainServer {
     this.process?.kill('SIGSTOP');
   }
 
+  thaw(): void {
+    this.process?.kill('SIGCONT');
+  }
+
   /** Stops the process and keeps its files, so that it can be started again. */
   async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const { process } = this;
