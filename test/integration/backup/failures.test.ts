@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { RcloneStore, readIncarnations, type Store, withRemedy } from '../../../src/programs/backup/store.js';
@@ -79,7 +79,7 @@ describe.skipIf(!hasRclone)('a failed run lists no backup, and the next run succ
     try {
       await refused;
     } finally {
-      for (const one of processes.reverse()) process.kill(one, 'SIGCONT');
+      for (const one of processes.reverse()) if (existsSync(`/proc/${one}`)) process.kill(one, 'SIGCONT');
     }
     await backUp(source, store, { now: SECOND });
     expect(await completeIn(store)).toEqual([NEWEST]);

@@ -1,7 +1,6 @@
 // @module-tag long
 // Tests drills on a rehearsed topology, with its agents and its verification Job.
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { Auth, Drill, Profile, SentinelAuth, Sentinels } from '../../../src/index.js';
@@ -37,11 +36,12 @@ test('a switchover works with two servers and three Sentinels', async () => {
 });
 
 test('a switchover that the agent refuses is unhealthy, and leaves the master in place and writable', async () => {
-  const { rehearsal, master } = await rehearsed({}, Drill.switchover());
-  for (const pod of rehearsal.servers) if (pod !== master) rehearsal.signalAgent(pod, 'SIGSTOP');
-  // The last reports of the stopped agents must expire.
-  await sleep(3000);
-  const { code, output, figures } = await verdict(rehearsal);
+  const { rehearsal, master } = await rehearsed({}, Drill.switchover(), { backoffMs: [60_000] });
+  const verification = verdict(rehearsal);
+  // This check would find the missing agents, and prevent the drill. The switchover follows at least a second later.
+  await awaitLog(rehearsal, 'the other pods can replace the master');
+  for (const pod of rehearsal.servers) if (pod !== master) rehearsal.signalAgent(pod, 'SIGKILL');
+  const { code, output, figures } = await verification;
   expect(code, output).toBe(1);
   expect(output).toMatch(/the master's agent refused the switchover: the agent of server \d does not reply/);
   expect(figures).toMatchObject({ to: null, lost: 0 });

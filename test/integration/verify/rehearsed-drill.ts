@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { VerificationReport } from '../../../src/contract/verification.js';
 import type { Drill, RedisSentinelProps } from '../../../src/index.js';
-import { healthyRehearsal } from '../topology/support/rehearsed.js';
+import { type AgentContext, healthyRehearsal } from '../topology/support/rehearsed.js';
 
 /** Starts a topology whose verification Job has this drill, and waits until the topology is healthy. */
-export function rehearsed(props: RedisSentinelProps, drill: Drill) {
-  return healthyRehearsal({ ...props, verification: { drill } });
+export function rehearsed(props: RedisSentinelProps, drill: Drill, context?: AgentContext) {
+  return healthyRehearsal({ ...props, verification: { drill } }, context);
 }
 
 /** Runs the verification Job, and returns its exit code, its log and the drill's measurements. */

@@ -51,13 +51,13 @@ export class GoRedis {
   async counting(hasTls: boolean, loop = COUNTING): Promise<Counting> {
     const name = hasTls ? 'with-tls' : 'plain';
     writeFileSync(join(this.folder, `${name}.go`), programOf(hasTls, loop));
+    // One compiler at a time leaves CPU time for other tests. A lower priority would starve it for over 15 minutes.
     await this.go('build', '-p', '1', '-o', name, `${name}.go`);
     return { files: {}, command: [join(this.folder, name)] };
   }
 
-  /** Runs Go at the lowest priority, so that it does not disturb other tests. */
   private go(...words: string[]) {
-    return promisify(execFile)('nice', ['-n', '19', 'go', ...words], { cwd: this.folder });
+    return promisify(execFile)('go', words, { cwd: this.folder });
   }
 }
 

@@ -143,9 +143,9 @@ function countCorrect(values: Reply): number {
 }
 
 function filesIn(volume: string): Map<string, string> {
-  // The disk probe is never read, and held files are hard links to the data files.
+  // The disk probe is never read. Held files are hard links to the data files, and a crash can leave their draft behind.
   const names = readdirSync(volume, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => !/disk-probe|held/.test(name),
+    (name) => !/disk-probe|held|temp-[\da-f-]+\.aof\//.test(name),
   );
   const paths = names.map((name) => join(volume, name));
   const files = paths.filter((path) => statSync(path).isFile() && statSync(path).size > 0);
