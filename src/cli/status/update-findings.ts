@@ -31,7 +31,7 @@ export function updateRisk(objects: readonly KubeObject[]): string | undefined {
   const down = names.filter((name, i) => !ready.includes(name) && i < names.indexOf(next));
   const remainingReplicas = ready.length - 2;
   if (down.length === 0 || remainingReplicas >= Number(agentVariableOf(set, 'MIN_REPLICAS'))) return undefined;
-  return `A rolling update stops ${next} although ${down.join(' and ')} ${down.length > 1 ? 'are' : 'is'} not ready. Writes then fail until ${next} is back`;
+  return `A rolling update would stop ${next} although ${down.join(' and ')} ${down.length > 1 ? 'are' : 'is'} not ready. Writes would then fail until ${next} is back`;
 }
 
 /** Warns against a rolling update while a pod cannot start. A pod that is only restarting gets no warning. */

@@ -40,5 +40,5 @@ test.each([
   expect(verdict?.outcome).toBe(isRisky ? 'outage' : 'rolling');
   const sets = found.filter(({ kind }) => kind === 'StatefulSet');
   const { findings } = evaluate({ ...observed({}), objects: { inventory: [], found: sets, unreadable: {}, pods } });
-  expect(findings.some(({ message }) => message.startsWith('A rolling update stops'))).toBe(isRisky);
+  expect(findings.some(({ message }) => message.startsWith('A rolling update would stop'))).toBe(isRisky);
 });
