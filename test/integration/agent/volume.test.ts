@@ -12,6 +12,7 @@ import {
   statSync,
   symlinkSync,
   truncateSync,
+  utimesSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
@@ -399,6 +400,38 @@ describe('the snapshot of a planned stop', () => {
     const { snapshot, whyNoSnapshot } = await files.inspect();
     expect(snapshot).toBeUndefined();
     expect(whyNoSnapshot).toContain('have changed');
+  });
+
+  type Files = Awaited<ReturnType<typeof stopped>>;
+  const DAMAGES: Record<string, (files: Files) => void> = {
+    'a corrupted incremental file': ({ increment }) => overwrite(increment, 0, Buffer.from('garbage')),
+    'a shortened incremental file': ({ increment }) => truncateSync(increment, 0),
+    'a corrupted base file, which only the server detects': ({ base }) => appendFileSync(base, Buffer.alloc(9, 0xff)),
+    'damage that leaves the size and time unchanged': ({ increment }) => {
+      const { atime, mtimeMs } = statSync(increment);
+      overwrite(increment, 0, Buffer.from('garbage'));
+      utimesSync(increment, atime, (Math.floor(mtimeMs) + 0.5) / 1000);
+    },
+    'a missing manifest': ({ manifest }) => rmSync(manifest),
+  };
+  const keptIn = (dir: string) => readdirSync(dir).filter((name) => name.startsWith('replaced-'));
+
+  it.each(Object.entries(DAMAGES))('is kept once, and outlives the next sync, after %s', async (_, damage) => {
+    const files = await stopped();
+    const content = readFileSync(files.dump);
+    damage(files);
+    await files.inspect();
+    await files.volume.prepareStart(await files.inspect(), 'nothing');
+    expect(keptIn(files.dir)).toEqual(['replaced-last-snapshot']);
+    expect(readFileSync(join(files.dir, 'replaced-last-snapshot', 'dump.rdb'))).toEqual(content);
+  });
+
+  it('is not kept if the AOF is intact, or if a server has started since', async () => {
+    const files = await stopped();
+    await files.volume.prepareStart(await files.inspect(), 'snapshot');
+    overwrite(files.increment, 0, Buffer.from('garbage'));
+    await files.inspect();
+    expect(keptIn(files.dir)).toEqual([]);
   });
 });
 

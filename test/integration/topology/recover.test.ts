@@ -1,6 +1,6 @@
 // @module-tag long
 
-import { appendFileSync, copyFileSync, existsSync, rmSync } from 'node:fs';
+import { appendFileSync, copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
@@ -150,4 +150,29 @@ it('refuses a restore if its server becomes the master while the copy is being p
   const { stdout, stderr } = await restore;
   expect(await view.redis(pod, 'GET', 'old:1')).toBe('changed');
   expect(stderr, stdout).toContain('Nothing was done, because a master was elected');
+});
+
+it.each([
+  ['default', Profile.DEFAULT],
+  ['durable', Profile.DURABLE],
+])('restores the snapshot of a planned stop if every AOF is damaged afterwards: %s', TIMEOUT, async (_, profile) => {
+  const { rehearsal, master } = await healthyRehearsal({ profile });
+  const recover = (...options: string[]) => commandFor(rehearsal).run(['recover', 'cache', ...options]);
+  await rehearsal.view.redis(master, 'EVAL', "for i = 1, 1000 do redis.call('SET', i, i) end", '0');
+  await expect.poll(() => keysOnServers(rehearsal), { timeout: 30_000 }).toEqual([1000, 1000, 1000]);
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  await rehearsal.deletePod(replica);
+  await crashAll(rehearsal);
+  for (const pod of rehearsal.servers) {
+    const file = appendOnlyFile(rehearsal, pod, 'incr');
+    writeFileSync(file, readFileSync(file).fill(0xee, 2000, 3000));
+  }
+  rehearsal.start();
+  await untilLogged(rehearsal, 'cannot be read');
+  const copy = `${replica}/replaced-last-snapshot`;
+  await expect.poll(async () => (await recover('--check')).stdout, { timeout: 30_000 }).toContain(copy);
+  const { status, stdout, stderr } = await recover('--restore', copy, '--yes');
+  expect(status, stdout + stderr).toBe(0);
+  await rehearsal.healthy();
+  expect(await keysOnServers(rehearsal)).toEqual([1000, 1000, 1000]);
 });

@@ -8,6 +8,7 @@ import { AOF_DIR } from './append-only.js';
 import { checkData, type DataSource, fingerprintOf, SNAPSHOT } from './data-files.js';
 import { formatChecked, parseChecked, replaceFileOnDisk, setFlagFile } from './durable-files.js';
 import { disk } from './file-system.js';
+import { keepFiles } from './kept-copies.js';
 
 // The file in which a stopping pod's agent records whether `dump.rdb` has exactly the data of the AOF. Any other `dump.rdb`
 // may be older. A server that resumed from an older snapshot would report a position below writes that it has confirmed.
@@ -53,12 +54,30 @@ export async function checkSnapshot(
   dataDir: string,
   version: string,
 ): Promise<Pick<VolumeData, 'snapshot' | 'whyNoSnapshot'>> {
-  const { position, files, reason }: RestartNote = parseChecked(readText(restartNotePath(dataDir))) ?? {};
+  const { position, files, reason } = read(dataDir);
   if (!position) return { whyNoSnapshot: reason };
   if (files !== (await fingerprint(dataDir).catch(() => '')))
     return { whyNoSnapshot: 'the data files have changed since the server stopped' };
   const { fault } = await checkData(snapshotIn(dataDir), version);
   return fault === undefined ? { snapshot: position } : { whyNoSnapshot: 'this engine cannot read the snapshot' };
+}
+
+/**
+ * Keeps the snapshot of a planned stop if the AOF has been damaged or changed since. The snapshot may then be the only
+ * complete copy, and the next sync or stop would overwrite it.
+ * @param isDamaged whether the AOF is known to be damaged, even if its sizes and times are unchanged
+ * @returns the path of the new kept copy, if there is one
+ */
+export async function keepUnusedSnapshot(dataDir: string, isDamaged: boolean): Promise<string | undefined> {
+  const { position, files } = read(dataDir);
+  const snapshot = snapshotIn(dataDir);
+  if (!position || !disk.existsSync(snapshot.path)) return undefined;
+  if (!isDamaged && files === (await fingerprint(dataDir).catch(() => ''))) return undefined;
+  return keepFiles(dataDir, 'replaced-last-snapshot', snapshot);
+}
+
+function read(dataDir: string): RestartNote {
+  return parseChecked(readText(restartNotePath(dataDir))) ?? {};
 }
 
 function write(dataDir: string, note: RestartNote): Promise<void> {

@@ -12,7 +12,7 @@ import { disk, readIfExists } from './file-system.js';
 import { CHECKSUMS_FILE } from './increments.js';
 import { unusedPath } from './kept-copies.js';
 import { receivedPosition } from './received-note.js';
-import { checkSnapshot, removeRestartNote } from './restart-note.js';
+import { checkSnapshot, keepUnusedSnapshot, removeRestartNote } from './restart-note.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;
@@ -92,6 +92,8 @@ export class DataDirectory {
     this.inspected = inspection.fingerprint;
     if (checked && repair && !fault) await this.removeTornTails(checked, repair);
     if (!checked || this.snapshots || checked.base === join(this.dir, SNAPSHOT)) return inspection;
+    const folder = await keepUnusedSnapshot(this.dataDir, fault !== undefined && !inspection.data.foreign);
+    if (folder) this.log(event('files-kept', { folder }));
     const baseBytes = checked.base && !fault ? (await disk.stat(checked.base)).size : 0;
     const isLarge = checked.increments.reduce((sum, { size }) => sum + size, baseBytes) >= LARGE_AOF_BYTES || undefined;
     return { ...inspection, data: { ...inspection.data, isLarge, ...(await checkSnapshot(this.dataDir, version)) } };
