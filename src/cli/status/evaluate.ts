@@ -306,7 +306,7 @@ function* serverFindings(servers: readonly ServerRow[]): Generator<Finding> {
   for (const { pod, role } of servers) {
     const about = [pod];
     if (role === 'down') {
-      const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
+      const fix = `Run kubectl logs ${pod} --all-containers --prefix --tail=20. If its node is down, see docs/runbooks.md#a-lost-node`;
       yield { kind: 'error', message: `The server of ${pod} is down.`, fix, about, explains: about };
     } else if (role === 'unknown') {
       yield unknownState('server', pod, `kubectl describe pod ${pod}`);

@@ -120,6 +120,10 @@ test('the fix names the subfolder of dist/ that holds the manifests', () => {
   expect(findings[0]?.fix).toBe('Apply the manifests again: kubectl apply -f dist/prod/cache/');
 });
 
+test('the advice for a server that is down covers a lost node, whose logs cannot be read', () => {
+  expect(evaluate(observed({ servers: { 1: null } })).findings[0]?.fix).toContain('runbooks.md#a-lost-node');
+});
+
 test('a missing object does not hide an unrelated fault', async () => {
   const deviation = { servers: { 1: null } };
   expect(await texts(without('Secret cache-auth'), { deviation })).toEqual([
