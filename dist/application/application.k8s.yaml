@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-cff8ad83
-      ConfigMap/application-agent-f331911e
-      ConfigMap/application-agent-b7c0b646
+      ConfigMap/application-agent-3b76c869
+      ConfigMap/application-agent-809cf88b
+      ConfigMap/application-agent-7d12effd
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-cff8ad83
+                  name: application-agent-3b76c869
               - configMap:
-                  name: application-agent-f331911e
+                  name: application-agent-809cf88b
               - configMap:
-                  name: application-agent-b7c0b646
+                  name: application-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288

@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-cff8ad83
-      ConfigMap/cache-agent-f331911e
-      ConfigMap/cache-agent-b7c0b646
+      ConfigMap/cache-agent-3b76c869
+      ConfigMap/cache-agent-809cf88b
+      ConfigMap/cache-agent-7d12effd
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-8945ed21
       ConfigMap/cache-verify-983530ab
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-84eaecdd
+      Job.batch/cache-verify-17845a12
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-cff8ad83
+                  name: cache-agent-3b76c869
               - configMap:
-                  name: cache-agent-f331911e
+                  name: cache-agent-809cf88b
               - configMap:
-                  name: cache-agent-b7c0b646
+                  name: cache-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-84eaecdd
+  name: cache-verify-17845a12
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-76c94b8a
+        redis-sentinel.cdk8s.io/verifies: cache-d2d0158f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -600,15 +600,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-cff8ad83
-      ConfigMap/company-agent-f331911e
-      ConfigMap/company-agent-b7c0b646
+      ConfigMap/company-agent-3b76c869
+      ConfigMap/company-agent-809cf88b
+      ConfigMap/company-agent-7d12effd
       ConfigMap/company-auth-9cb7c8d8
       ConfigMap/company-config-a9c18c6c
       ConfigMap/company-verify-8945ed21
       ConfigMap/company-verify-983530ab
       Job.batch/company-auth-ad1aee4a
-      Job.batch/company-verify-11078224
+      Job.batch/company-verify-9f932455
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1009,11 +1009,11 @@ spec:
               - configMap:
                   name: company-config-a9c18c6c
               - configMap:
-                  name: company-agent-cff8ad83
+                  name: company-agent-3b76c869
               - configMap:
-                  name: company-agent-f331911e
+                  name: company-agent-809cf88b
               - configMap:
-                  name: company-agent-b7c0b646
+                  name: company-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-11078224
+  name: company-verify-9f932455
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1303,7 +1303,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-38306a7b
+        redis-sentinel.cdk8s.io/verifies: company-b4bc7822
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -468,13 +468,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-cff8ad83
-      ConfigMap/development-agent-f331911e
-      ConfigMap/development-agent-b7c0b646
+      ConfigMap/development-agent-3b76c869
+      ConfigMap/development-agent-809cf88b
+      ConfigMap/development-agent-7d12effd
       ConfigMap/development-config-9372655c
       ConfigMap/development-verify-8945ed21
       ConfigMap/development-verify-983530ab
-      Job.batch/development-verify-0cdfa48a
+      Job.batch/development-verify-240af77a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: development-config-9372655c
               - configMap:
-                  name: development-agent-cff8ad83
+                  name: development-agent-3b76c869
               - configMap:
-                  name: development-agent-f331911e
+                  name: development-agent-809cf88b
               - configMap:
-                  name: development-agent-b7c0b646
+                  name: development-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-0cdfa48a
+  name: development-verify-240af77a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1107,7 +1107,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-8d1a683c
+        redis-sentinel.cdk8s.io/verifies: development-26248ce2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -525,14 +525,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-cff8ad83
-      ConfigMap/observed-agent-f331911e
-      ConfigMap/observed-agent-b7c0b646
+      ConfigMap/observed-agent-3b76c869
+      ConfigMap/observed-agent-809cf88b
+      ConfigMap/observed-agent-7d12effd
       ConfigMap/observed-config-1ff66e72
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-8945ed21
       ConfigMap/observed-verify-983530ab
-      Job.batch/observed-verify-bb4e9ec5
+      Job.batch/observed-verify-9c3d9c7a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -950,11 +950,11 @@ spec:
               - configMap:
                   name: observed-config-1ff66e72
               - configMap:
-                  name: observed-agent-cff8ad83
+                  name: observed-agent-3b76c869
               - configMap:
-                  name: observed-agent-f331911e
+                  name: observed-agent-809cf88b
               - configMap:
-                  name: observed-agent-b7c0b646
+                  name: observed-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -4557,7 +4557,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-bb4e9ec5
+  name: observed-verify-9c3d9c7a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4570,7 +4570,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-033ff49a observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-bec50682 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

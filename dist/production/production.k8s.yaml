@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-cff8ad83
-      ConfigMap/production-agent-f331911e
-      ConfigMap/production-agent-b7c0b646
+      ConfigMap/production-agent-3b76c869
+      ConfigMap/production-agent-809cf88b
+      ConfigMap/production-agent-7d12effd
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-8945ed21
       ConfigMap/production-verify-983530ab
-      Job.batch/production-verify-11e30ee3
+      Job.batch/production-verify-1ff3386a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-cff8ad83
+                  name: production-agent-3b76c869
               - configMap:
-                  name: production-agent-f331911e
+                  name: production-agent-809cf88b
               - configMap:
-                  name: production-agent-b7c0b646
+                  name: production-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-11e30ee3
+  name: production-verify-1ff3386a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-c93f8b9f
+        redis-sentinel.cdk8s.io/verifies: production-9fc6279f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -518,13 +518,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-cff8ad83
-      ConfigMap/secure-agent-f331911e
-      ConfigMap/secure-agent-b7c0b646
+      ConfigMap/secure-agent-3b76c869
+      ConfigMap/secure-agent-809cf88b
+      ConfigMap/secure-agent-7d12effd
       ConfigMap/secure-config-14e78fca
       ConfigMap/secure-verify-8945ed21
       ConfigMap/secure-verify-983530ab
-      Job.batch/secure-verify-96410998
+      Job.batch/secure-verify-0b65c9c1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -978,11 +978,11 @@ spec:
               - configMap:
                   name: secure-config-14e78fca
               - configMap:
-                  name: secure-agent-cff8ad83
+                  name: secure-agent-3b76c869
               - configMap:
-                  name: secure-agent-f331911e
+                  name: secure-agent-809cf88b
               - configMap:
-                  name: secure-agent-b7c0b646
+                  name: secure-agent-7d12effd
         - name: auth
           secret:
             defaultMode: 288
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-96410998
+  name: secure-verify-0b65c9c1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1279,7 +1279,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-f45c9cc4
+        redis-sentinel.cdk8s.io/verifies: secure-ddcf96b5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
