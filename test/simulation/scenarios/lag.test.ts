@@ -92,9 +92,12 @@ describe.each<SettingOptions>([
         const { observed, memory } = driverOf(topology, ordinal);
         return whyNotReady('replica', observed, memory, observed.now) === undefined;
       };
+      // At the first start, both replicas can lag during their full syncs.
+      const atStart = topology.logged('flow-control');
+      expect(driverOf(topology, 0).memory.throttle).toBeUndefined();
       const heal = topology.limitBandwidth(1, BYTES_PER_SECOND / 3);
       topology.run(10_000);
-      expect([servesReads(1), servesReads(2), topology.logged('flow-control')]).toEqual([false, true, 0]);
+      expect([servesReads(1), servesReads(2), topology.logged('flow-control')]).toEqual([false, true, atStart]);
       heal();
       topology.run(3000);
       expect([servesReads(1), topology.server(1).priority]).toEqual([true, 100]);
