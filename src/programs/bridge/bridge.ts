@@ -18,7 +18,7 @@ import { type Logger, withoutRepeats } from '../runtime/log.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import { deferred } from '../runtime/task.js';
 import { type LagMemory, withPosition, withSample } from './decide/lag.js';
-import { decideRequest, type RequestStep } from './decide/request.js';
+import { decideRequest, FOLLOWING, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
 import { LocalSite, type ObservedSite, replicatedPosition } from './local-site.js';
 import { PeerSite } from './peer.js';
@@ -147,11 +147,13 @@ export class Bridge {
       await this.peerServer.listen();
       const observed = await this.local.observe();
       this.measure(observed);
-      const step = open && (await this.advance(open, observed).catch((error) => failStep(open, error)));
+      const step = open && (await this.advance(open, observed));
       problem = step?.text ?? '';
       if (step?.do !== 'save') await this.runRoutine(observed);
     } catch (error) {
       problem = (error as Error).message;
+      // A failed `follow` is not retried, because each retry would make a server fork, and could leave another dump.
+      if (open?.request.command === 'follow') open.outcome.reject(error as Error);
       if (!open) this.describe({ state: 'starting', text: problem });
     }
     if (open && performance.now() > open.deadline) open.outcome.reject(new Error(`The command timed out. ${problem}`));
@@ -186,6 +188,8 @@ export class Bridge {
     if (this.open !== open) return step;
     await this.save({ ...observed, agents }, step.record);
     report(step.text);
+    // This is the last step of `follow`. Another poll could fail, and report a failure although the data is being replaced.
+    if (step.replace) open.outcome.resolve(FOLLOWING);
     open.deadline = performance.now() + REQUEST_TIMEOUT_MS;
     return step;
   }
@@ -224,15 +228,6 @@ export class Bridge {
     if (summary.text !== this.summary.text) this.log({ event: 'state', message: summary.text });
     this.summary = summary;
   }
-}
-
-/**
- * A `follow` whose own step has failed is not retried, because each retry would make a server fork, and could leave another
- * dump. A failed poll must not fail the command, which may already have taken effect.
- */
-function failStep({ request, outcome }: OpenRequest, error: Error): never {
-  if (request.command === 'follow') outcome.reject(error);
-  throw error;
 }
 
 function lacksHead({ status, head }: ObservedSite): boolean {

@@ -48,19 +48,15 @@ export class Bridge {
   }
 
   step(): void {
-    let isAdvancing = false;
     try {
       const site = this.observe();
       if (!site) throw new Refused("This site's agents have not reported the ID of its data set yet.");
       this.site = site;
       if (site.record.role !== 'standby' || site.record.version === 0) this.syncedAt = undefined;
-      isAdvancing = true;
-      if (this.request && this.advance(this.request, site)) return;
-      isAdvancing = false;
-      this.runRoutine(site);
+      if (!this.request || !this.advance(this.request, site)) this.runRoutine(site);
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
-      if (isAdvancing && this.request?.command === 'follow') this.request = undefined;
+      if (this.request?.command === 'follow') this.request = undefined;
       this.summary = { state: 'starting', text: error.message };
     }
   }

@@ -17,6 +17,8 @@ export type RequestStep =
       readonly replace?: { readonly keys: number; readonly skipDump: boolean };
     };
 
+/** The result of a successful `follow`. */
+export const FOLLOWING = "This site is the standby. 'cdkrs status' shows when it is in sync.";
 const UNREACHABLE = 'The other site cannot be reached.';
 const BOTH_ACTIVE =
   "The other site is still active too. Check with 'cdkrs status' that it gets fenced (made read-only).";
@@ -54,10 +56,8 @@ export function decideRequest(
   now: number,
 ): RequestStep {
   const { role, term } = site.record;
-  // A refusal means that nothing has changed, but this command may already have given the site its new role.
-  const mayHaveActed =
-    (request.command === 'demote' && role === 'demoted') || (request.command === 'follow' && role === 'standby');
-  if (mayHaveActed && !peer) return wait(UNREACHABLE);
+  // A refusal means that nothing has changed, but this command may already have demoted the site.
+  if (request.command === 'demote' && role === 'demoted' && !peer) return wait(UNREACHABLE);
   if (request.command === 'demote') return peer ? demote(site, peer, now) : refuse(UNREACHABLE);
   if (request.command === 'follow') return peer ? follow(site, peer, request.skipDump) : refuse(UNREACHABLE);
   if (role === 'active') {
@@ -98,7 +98,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
   const isFollowing = role === 'standby' && follows === peer.id && !site.isRestoring && !riskOfFollowing(site, peer);
-  if (isFollowing) return finish("This site is the standby. 'cdkrs status' shows when it is in sync.");
+  if (isFollowing) return finish(FOLLOWING);
   const refusal = whyNotReplace({ kept: dataOfSite('the other site', peer), destroyed: dataOfSite('this site', site) });
   if (refusal) return refuse(refusal);
   if (role === 'active') {

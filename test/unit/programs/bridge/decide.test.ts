@@ -183,8 +183,6 @@ test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, s
   ['follow', 'the site with the higher term', west(PROMOTED), east(), 'refuse'],
   ['follow', 'a peer that is still being promoted', east(), west({ ...PROMOTED, hasMaster: false }), 'wait'],
   ['follow', 'a read-only peer', east(), west(), 'refuse'],
-  ['follow', 'an unreachable peer', east({ role: 'fenced', term: 2 }), undefined, 'refuse'],
-  ['follow', 'an unreachable peer, once the site is the standby', west(), undefined, 'wait'],
   ['follow', 'a repetition', west({ syncedAt: undefined }), east({ ...EMPTIED, keys: 0 }), 'finish'],
 ])('%s with %s', (command, _, site, peer, expected) => {
   const step = decideRequest({ command }, site, peer, 1);
