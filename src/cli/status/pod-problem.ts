@@ -80,7 +80,11 @@ const SCHEDULING: readonly (readonly [RegExp, string])[] = [
     'Check the PVC and its StorageClass: kubectl describe pvc',
   ],
   [/Insufficient|Too many pods/, 'Add a node with enough capacity, or lower `memory` or `resources` in the topology.'],
-  [/anti-affinity|topology spread/, 'Add a node, or let pods share a node with `spread: preferred`.'],
+  // Newer schedulers do not name taints, so their message does not show whether a node is out of service.
+  [
+    /anti-affinity|topology spread/,
+    'Add a node, or let pods share a node with `spread: preferred`. If a lost node has returned, remove its taint: see docs/runbooks.md#a-lost-node',
+  ],
   [
     /node affinity\/selector/,
     "Correct the topology's `pod.nodeSelector` or affinity, or label a node: kubectl get nodes --show-labels",

@@ -171,6 +171,7 @@ describe('a pod that cannot be scheduled', () => {
     ["1 Insufficient memory, 2 node(s) didn't match Pod's node affinity/selector", 'lower `memory`'],
     ['pod has unbound immediate PersistentVolumeClaims', 'StorageClass'],
     ['3 node(s) had untolerated taint {a: b}', 'pod.tolerations'],
+    ["1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules", '#a-lost-node'],
   ])('because %s', (reason, fix) => {
     const why = `0/3 nodes are available: ${reason}`;
     expect(describePodProblem('cache-0', { kind: 'without-node', why: `${why}. ${PREEMPTION}` })).toEqual({
