@@ -586,10 +586,10 @@ metadata:
       ConfigMap/cache-agent-7d12effd
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
-      ConfigMap/cache-verify-8945ed21
-      ConfigMap/cache-verify-983530ab
+      ConfigMap/cache-verify-0d8a51eb
+      ConfigMap/cache-verify-5b12bbbb
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-17845a12
+      Job.batch/cache-verify-96ebcbb2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-17845a12
+  name: cache-verify-96ebcbb2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1316,9 +1316,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-8945ed21
+                  name: cache-verify-0d8a51eb
               - configMap:
-                  name: cache-verify-983530ab
+                  name: cache-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

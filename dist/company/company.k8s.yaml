@@ -605,10 +605,10 @@ metadata:
       ConfigMap/company-agent-7d12effd
       ConfigMap/company-auth-9cb7c8d8
       ConfigMap/company-config-a9c18c6c
-      ConfigMap/company-verify-8945ed21
-      ConfigMap/company-verify-983530ab
+      ConfigMap/company-verify-0d8a51eb
+      ConfigMap/company-verify-5b12bbbb
       Job.batch/company-auth-ad1aee4a
-      Job.batch/company-verify-9f932455
+      Job.batch/company-verify-050ba88a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-9f932455
+  name: company-verify-050ba88a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1387,9 +1387,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-8945ed21
+                  name: company-verify-0d8a51eb
               - configMap:
-                  name: company-verify-983530ab
+                  name: company-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

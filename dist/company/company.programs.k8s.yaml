@@ -2314,10 +2314,10 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-8945ed21
+  name: company-verify-0d8a51eb
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 7835c50b, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program ef9e9b8a, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2558,18 +2558,18 @@ data:
     U.hasFlag=U.exists=U.list=void 0;var ic=sc(Gs()),_t=ic.default;U.list=Object.keys(_t);var mr={};U.list.forEach(r=>{mr[r]=_t[r].flags.reduce(function(e,t){return e[t]=
     !0,e},{})});function oc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!_t[r]}U.exists=oc;function ac(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
     toLowerCase():r,!mr[r])throw new Error("Unknown command "+r);return!!mr[r][e]}U.hasFlag=ac;function lc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
-    let n=_t[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let u=0;u<e.length&&s.subcommands;u++){
-    let f=s.subcommands[String(e[u]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let y=[],h=Number(u[f]);for(let S=0;S<h;S++)y.push(
-    S+f+1);return y},l=(u,f,y)=>{for(let h=f;h<u.length-1;h+=1)if(String(u[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
+    let n=_t[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let d=0;d<e.length&&s.subcommands;d++){
+    let f=s.subcommands[String(e[d]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(d,f)=>{let y=[],h=Number(d[f]);for(let S=0;S<h;S++)y.push(
+    S+f+1);return y},l=(d,f,y)=>{for(let h=f;h<d.length-1;h+=1)if(String(d[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
     zinterstore":case"zdiffstore":i.push(0,...a(e,1));break;case"eval":case"evalsha":case"eval_ro":case"evalsha_ro":case"fcall":case"fcall_ro":case"blmpop":case"bzm\
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
-    push(...a(e,0));break}case"msetex":{let u=Number(e[0]);for(let f=0;f<u;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let u=l(e,5,"STORE");u&&i.push(u);let f=l(
-    e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let u=l(e,4,"STORE");u&&i.push(u);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,Ys(
-    f)]):i.push(u))):y==="BY"?(u+=1,o?i.push([u,Ys(e[u])]):i.push(u)):y==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
-    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=u+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let u=r==="\
-    xread"?0:3;u<e.length-1;u++)if(String(e[u]).toUpperCase()==="STREAMS"){for(let f=u+1;f<=u+(e.length-1-u)/2;f++)i.push(f);break}break;default:if(s.step>0){let u=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=u;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=lc;function Ys(r){typeof r!="string"&&
+    push(...a(e,0));break}case"msetex":{let d=Number(e[0]);for(let f=0;f<d;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let d=l(e,5,"STORE");d&&i.push(d);let f=l(
+    e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let d=l(e,4,"STORE");d&&i.push(d);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
+    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,Ys(
+    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,Ys(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
+    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=d+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let d=r==="\
+    xread"?0:3;d<e.length-1;d++)if(String(e[d]).toUpperCase()==="STREAMS"){for(let f=d+1;f<=d+(e.length-1-d)/2;f++)i.push(f);break}break;default:if(s.step>0){let d=s.
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=lc;function Ys(r){typeof r!="string"&&
     (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var zs=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var gr;function cc(r,e){try{let t=gr;
     return gr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function dc(r){return gr=r,cc}oe.tryCatch=dc});var we=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var De=zs();function Ks(r){setTimeout(function(){throw r},0)}function uc(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=De.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?De.tryCatch(e)(null):De.
@@ -2619,8 +2619,8 @@ data:
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
     `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=$c;function Bc(r){if(ui(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=di(h,y)}),(0,Ke.
-    defaults)(l,u)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=di(l,a)});let o={};return(s.
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=di(h,y)}),(0,Ke.
+    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=di(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
     1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Ke.defaults)(o,i),o}k.parseURL=
     Bc;function di(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function qc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
@@ -2708,8 +2708,8 @@ data:
     e.role;return t||($e("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,n=async()=>{
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
-    ++this.retryAttempts):null,u=typeof l!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
-    er ${l}ms.`;t&&(u+=` Last error: ${t.message}`),$e(u);let f=new Error(u);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
+    ++this.retryAttempts):null,d=typeof l!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
+    er ${l}ms.`;t&&(d+=` Last error: ${t.message}`),$e(d);let f=new Error(d);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Qe.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return $e("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
     this.stream=(0,pd.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,fd.createConnection)(i),this.stream.once("\
@@ -2757,107 +2757,107 @@ data:
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,tt,p,te,Ht,so,kn,B,Bi,Kr,Qr,Xr,Jr,Lt,ae,Zr,en,Nt,tn,
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,tt,p,te,Ht,so,kn,B,Bi,Kr,Qr,Xr,Jr,Lt,ae,Zr,en,Nt,tn,
     rn,nn,$t,qi,_n,sn,rt,Fe,on,le,Ui,nt,ji,an,Fi,ce,ln,Hi,Wi,Vi,cn,Gi,Yi,dn,zi,un,Ki,Y,Bt,qt,fn,Qi,st,Xi,pn,Ji,yn,hn,Zi,mn,eo,gn,Ut,Sn,bn,to,it,jt,ro,ot;Object.defineProperty(
     m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var no=Li(),Ft=$i();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var E={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
-    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Wt=class{constructor(e){d.add(this),p.set(this,0),te.set(this,void 0),Ht.set(
+    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Wt=class{constructor(e){u.add(this),p.set(this,0),te.set(this,void 0),Ht.set(
     this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,Ht,{...e.getTypeMapping(),
     ...m.PUSH_TYPE_MAPPING},"f")}reset(){b(this,p,0,"f"),b(this,te,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){b(this,p,c(this,p,"f")-e.length,"f");return}
     if(c(this,te,"f")&&(c(this,te,"f").call(this,e)||c(this,p,"f")>=e.length)){b(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(b(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){b(this,te,c(this,d,"m",so).bind(this,n),"f");break}if(c(this,d,"m",kn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Wt;tt=Wt,p=new WeakMap,te=new WeakMap,Ht=new WeakMap,d=new WeakSet,so=function(e,t){return b(this,te,void 0,"f"),
-    c(this,d,"m",kn).call(this,e,t)},kn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,d,"m",Kr).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
-    return c(this,d,"m",B).call(this,this.onReply,c(this,d,"m",Qr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
-    d,"m",B).call(this,this.onReply,c(this,d,"m",Xr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",B).call(
-    this,this.onReply,c(this,d,"m",Zr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,d,"m",B).call(this,this.onReply,
-    c(this,d,"m",rn).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",B).call(this,this.onReply,c(this,d,
-    "m",le).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",B).call(this,this.onReply,c(this,d,"m",
-    nt).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",B).call(this,this.onReply,c(this,d,"m",ln).
-    call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",B).call(this,this.onErrorReply,c(this,d,"m",
-    dn).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",B).call(this,this.onErrorReply,c(this,d,"m",un).call(this,t));case m.RESP_TYPES.ARRAY:return c(
-    this,d,"m",B).call(this,this.onReply,c(this,d,"m",qt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,d,"m",B).call(this,this.onReply,c(
-    this,d,"m",pn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,d,"m",B).call(this,this.onReply,c(this,d,"m",mn).call(this,this.getTypeMapping(),
-    t));case m.RESP_TYPES.PUSH:return c(this,d,"m",B).call(this,this.onPush,c(this,d,"m",qt).call(this,c(this,Ht,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,te,c(this,d,"m",Bi).bind(this,e,t),"f"),!0):(e(t),!1)},Bi=function(e,t,n){
-    return b(this,te,void 0,"f"),c(this,d,"m",B).call(this,e,t(n))},Kr=function(){return b(this,p,c(this,p,"f")+2,"f"),null},Qr=function(e,t){let n=t[c(this,p,"f")]===
-    E.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Xr=function(e,t){if(e===String)return c(this,d,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case E["\
-    +"]:return c(this,d,"m",Jr).call(this,!1,t);case E["-"]:return c(this,d,"m",Jr).call(this,!0,t);default:return c(this,d,"m",Lt).call(this,!1,c(this,d,"m",ae).bind(
-    this,0),t)}},Jr=function(e,t){var n;let s=c(this,d,"m",ae).bind(this,0);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Lt).bind(this,e,s):c(
-    this,d,"m",Lt).call(this,e,s,t)},Lt=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},ae=function r(e,t){let n=c(this,
-    p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10+s-E[0]}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Zr=function(e,t){
-    if(e===String)return c(this,d,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case E["+"]:return c(this,d,"m",en).call(this,!1,t);case E["-"]:return c(this,
-    d,"m",en).call(this,!0,t);default:return c(this,d,"m",Nt).call(this,!1,c(this,d,"m",tn).bind(this,0n),t)}},en=function(e,t){var n;let s=c(this,d,"m",tn).bind(this,
-    0n);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Nt).bind(this,e,s):c(this,d,"m",Nt).call(this,e,s,t)},Nt=function r(e,t,n){let s=t(n);return typeof s==
-    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},tn=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10n+BigInt(
-    s-E[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},rn=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",le).call(this,e,
-    t);switch(t[c(this,p,"f")]){case E.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case E["+"]:return c(this,d,"m",nn).call(this,!1,t);case E["-"]:return c(this,d,"m",
-    nn).call(this,!0,t);default:return c(this,d,"m",$t).call(this,!1,0,t)}},nn=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
-    $t).bind(this,e,0):c(this,d,"m",$t).call(this,e,0,t)},$t=function(e,t,n){return n[c(this,p,"f")]===E.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",qi).
-    call(this,e,t,n)},qi=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case E["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",sn).
-    call(this,e,0,t,n):c(this,d,"m",sn).bind(this,e,0,t);case E.E:case E.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",rt).call(this,
-    o,n):c(this,d,"m",rt).bind(this,o)}case E["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-E[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,d,"m",r).
+    c(this,p,"f"),++t),"f")===e.length){b(this,te,c(this,u,"m",so).bind(this,n),"f");break}if(c(this,u,"m",kn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Wt;tt=Wt,p=new WeakMap,te=new WeakMap,Ht=new WeakMap,u=new WeakSet,so=function(e,t){return b(this,te,void 0,"f"),
+    c(this,u,"m",kn).call(this,e,t)},kn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,u,"m",Kr).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
+    return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",Qr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
+    u,"m",B).call(this,this.onReply,c(this,u,"m",Xr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",B).call(
+    this,this.onReply,c(this,u,"m",Zr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,u,"m",B).call(this,this.onReply,
+    c(this,u,"m",rn).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,u,"m",B).call(this,this.onReply,c(this,u,
+    "m",le).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",
+    nt).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",ln).
+    call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",B).call(this,this.onErrorReply,c(this,u,"m",
+    dn).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",B).call(this,this.onErrorReply,c(this,u,"m",un).call(this,t));case m.RESP_TYPES.ARRAY:return c(
+    this,u,"m",B).call(this,this.onReply,c(this,u,"m",qt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,u,"m",B).call(this,this.onReply,c(
+    this,u,"m",pn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",mn).call(this,this.getTypeMapping(),
+    t));case m.RESP_TYPES.PUSH:return c(this,u,"m",B).call(this,this.onPush,c(this,u,"m",qt).call(this,c(this,Ht,"f"),t));default:throw new Error(`Unknown RESP type\
+     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,te,c(this,u,"m",Bi).bind(this,e,t),"f"),!0):(e(t),!1)},Bi=function(e,t,n){
+    return b(this,te,void 0,"f"),c(this,u,"m",B).call(this,e,t(n))},Kr=function(){return b(this,p,c(this,p,"f")+2,"f"),null},Qr=function(e,t){let n=t[c(this,p,"f")]===
+    E.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Xr=function(e,t){if(e===String)return c(this,u,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case E["\
+    +"]:return c(this,u,"m",Jr).call(this,!1,t);case E["-"]:return c(this,u,"m",Jr).call(this,!0,t);default:return c(this,u,"m",Lt).call(this,!1,c(this,u,"m",ae).bind(
+    this,0),t)}},Jr=function(e,t){var n;let s=c(this,u,"m",ae).bind(this,0);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",Lt).bind(this,e,s):c(
+    this,u,"m",Lt).call(this,e,s,t)},Lt=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):e?-s:s},ae=function r(e,t){let n=c(this,
+    p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10+s-E[0]}while(++n<t.length);return b(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},Zr=function(e,t){
+    if(e===String)return c(this,u,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case E["+"]:return c(this,u,"m",en).call(this,!1,t);case E["-"]:return c(this,
+    u,"m",en).call(this,!0,t);default:return c(this,u,"m",Nt).call(this,!1,c(this,u,"m",tn).bind(this,0n),t)}},en=function(e,t){var n;let s=c(this,u,"m",tn).bind(this,
+    0n);return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",Nt).bind(this,e,s):c(this,u,"m",Nt).call(this,e,s,t)},Nt=function r(e,t,n){let s=t(n);return typeof s==
+    "function"?c(this,u,"m",r).bind(this,e,s):e?-s:s},tn=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===E["\r"])return b(this,p,n+2,"f"),e;e=e*10n+BigInt(
+    s-E[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},rn=function(e,t){if(e===String||e===Buffer)return c(this,u,"m",le).call(this,e,
+    t);switch(t[c(this,p,"f")]){case E.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case E["+"]:return c(this,u,"m",nn).call(this,!1,t);case E["-"]:return c(this,u,"m",
+    nn).call(this,!0,t);default:return c(this,u,"m",$t).call(this,!1,0,t)}},nn=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",
+    $t).bind(this,e,0):c(this,u,"m",$t).call(this,e,0,t)},$t=function(e,t,n){return n[c(this,p,"f")]===E.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",qi).
+    call(this,e,t,n)},qi=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case E["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",sn).
+    call(this,e,0,t,n):c(this,u,"m",sn).bind(this,e,0,t);case E.E:case E.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,u,"m",rt).call(this,
+    o,n):c(this,u,"m",rt).bind(this,o)}case E["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-E[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,u,"m",r).
     bind(this,e,t)},sn=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case E.E:case E.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
-    c(this,d,"m",rt).bind(this,a):c(this,d,"m",rt).call(this,a,s)}case E["\r"]:return b(this,p,i+2,"f"),e?-n:n}t<c(tt,tt,"f",_n).length&&(n+=(o-E[0])*c(tt,tt,"f",_n)[t++])}while(++i<
-    s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},rt=function(e,t){var n,s;switch(t[c(this,p,"f")]){case E["+"]:return b(this,p,(n=c(this,p,"f"),
-    ++n),"f")===t.length?c(this,d,"m",Fe).bind(this,!1,e,0):c(this,d,"m",Fe).call(this,!1,e,0,t);case E["-"]:return b(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
-    this,d,"m",Fe).bind(this,!0,e,0):c(this,d,"m",Fe).call(this,!0,e,0,t)}return c(this,d,"m",Fe).call(this,!1,e,0,t)},Fe=function r(e,t,n,s){let i=c(this,p,"f");do{
-    let o=s[i];if(o===E["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-E[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},on=
+    c(this,u,"m",rt).bind(this,a):c(this,u,"m",rt).call(this,a,s)}case E["\r"]:return b(this,p,i+2,"f"),e?-n:n}t<c(tt,tt,"f",_n).length&&(n+=(o-E[0])*c(tt,tt,"f",_n)[t++])}while(++i<
+    s.length);return b(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},rt=function(e,t){var n,s;switch(t[c(this,p,"f")]){case E["+"]:return b(this,p,(n=c(this,p,"f"),
+    ++n),"f")===t.length?c(this,u,"m",Fe).bind(this,!1,e,0):c(this,u,"m",Fe).call(this,!1,e,0,t);case E["-"]:return b(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
+    this,u,"m",Fe).bind(this,!0,e,0):c(this,u,"m",Fe).call(this,!0,e,0,t)}return c(this,u,"m",Fe).call(this,!1,e,0,t)},Fe=function r(e,t,n,s){let i=c(this,p,"f");do{
+    let o=s[i];if(o===E["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-E[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},on=
     function(e,t){for(;e[t]!==E["\r"];)if(++t===e.length)return b(this,p,e.length,"f"),-1;return b(this,p,t+2,"f"),t},le=function(e,t){let n=c(this,p,"f"),s=c(this,
-    d,"m",on).call(this,t,n);if(s===-1)return c(this,d,"m",Ui).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},Ui=function r(e,t,n){
-    let s=c(this,p,"f"),i=c(this,d,"m",on).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,d,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
-    concat(e);return t===Buffer?o:o.toString()},nt=function(e,t){if(t[c(this,p,"f")]===E["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,d,"m",ae).call(
-    this,0,t);return typeof n=="function"?c(this,d,"m",ji).bind(this,n,e):c(this,p,"f")>=t.length?c(this,d,"m",ce).bind(this,n,e):c(this,d,"m",ce).call(this,n,e,t)},
-    ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,d,"m",ce).bind(this,s,t):c(this,d,"m",
-    ce).call(this,s,t,n)},an=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,d,"m",Fi).
+    u,"m",on).call(this,t,n);if(s===-1)return c(this,u,"m",Ui).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},Ui=function r(e,t,n){
+    let s=c(this,p,"f"),i=c(this,u,"m",on).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,u,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
+    concat(e);return t===Buffer?o:o.toString()},nt=function(e,t){if(t[c(this,p,"f")]===E["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,u,"m",ae).call(
+    this,0,t);return typeof n=="function"?c(this,u,"m",ji).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",ce).bind(this,n,e):c(this,u,"m",ce).call(this,n,e,t)},
+    ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",
+    ce).call(this,s,t,n)},an=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,u,"m",Fi).
     bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Fi=function r(e,t,n,s,i){let o=c(this,p,"f")+
-    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,d,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
-    "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ce=function(e,t,n){return c(this,d,"m",an).call(this,e,2,t,n)},ln=function(e,t){
-    return c(this,d,"m",Hi).call(this,c(this,d,"m",ae).bind(this,0),e,t)},Hi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):
-    c(this,d,"m",Wi).call(this,s,t,n)},Wi=function(e,t,n){let s=e-4;return t===no.VerbatimString?c(this,d,"m",Vi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
-    p,"f")>=n.length?c(this,d,"m",ce).bind(this,s,t):c(this,d,"m",ce).call(this,s,t,n))},Vi=function(e,t){let n=c(this,d,"m",an).bind(this,3,1,String);return c(this,
-    p,"f")>=t.length?c(this,d,"m",cn).bind(this,e,n):c(this,d,"m",cn).call(this,e,n,t)},cn=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).
-    bind(this,e,s):c(this,d,"m",Gi).call(this,e,s,n)},Gi=function(e,t,n){return c(this,d,"m",Yi).call(this,t,c(this,d,"m",ce).bind(this,e,String),n)},Yi=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new no.VerbatimString(e,s)},dn=function(e){let t=c(this,d,"m",le).call(this,String,e);return typeof t==
-    "function"?c(this,d,"m",zi).bind(this,t):new Ft.SimpleError(t)},zi=function r(e,t){let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Ft.SimpleError(
-    n)},un=function(e){let t=c(this,d,"m",nt).call(this,String,e);return typeof t=="function"?c(this,d,"m",Ki).bind(this,t):new Ft.BlobError(t)},Ki=function r(e,t){
-    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Ft.BlobError(n)},Y=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
-    p,"f"),++n),"f")===t.length?c(this,d,"m",Bt).bind(this,s,e):c(this,d,"m",Bt).call(this,s,e,t)},Bt=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
-    d,"m",Kr).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,d,"m",Qr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,d,"m",Xr).call(
-    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",Zr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
-    d,"m",rn).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",le).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
-    BLOB_STRING:return c(this,d,"m",nt).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",ln).call(this,t[m.RESP_TYPES.
-    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",dn).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",un).call(this,n);case m.
-    RESP_TYPES.ARRAY:return c(this,d,"m",qt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,d,"m",pn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,d,"m",mn).
+    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,u,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
+    "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ce=function(e,t,n){return c(this,u,"m",an).call(this,e,2,t,n)},ln=function(e,t){
+    return c(this,u,"m",Hi).call(this,c(this,u,"m",ae).bind(this,0),e,t)},Hi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
+    c(this,u,"m",Wi).call(this,s,t,n)},Wi=function(e,t,n){let s=e-4;return t===no.VerbatimString?c(this,u,"m",Vi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
+    p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",ce).call(this,s,t,n))},Vi=function(e,t){let n=c(this,u,"m",an).bind(this,3,1,String);return c(this,
+    p,"f")>=t.length?c(this,u,"m",cn).bind(this,e,n):c(this,u,"m",cn).call(this,e,n,t)},cn=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).
+    bind(this,e,s):c(this,u,"m",Gi).call(this,e,s,n)},Gi=function(e,t,n){return c(this,u,"m",Yi).call(this,t,c(this,u,"m",ce).bind(this,e,String),n)},Yi=function r(e,t,n){
+    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new no.VerbatimString(e,s)},dn=function(e){let t=c(this,u,"m",le).call(this,String,e);return typeof t==
+    "function"?c(this,u,"m",zi).bind(this,t):new Ft.SimpleError(t)},zi=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Ft.SimpleError(
+    n)},un=function(e){let t=c(this,u,"m",nt).call(this,String,e);return typeof t=="function"?c(this,u,"m",Ki).bind(this,t):new Ft.BlobError(t)},Ki=function r(e,t){
+    let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Ft.BlobError(n)},Y=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
+    p,"f"),++n),"f")===t.length?c(this,u,"m",Bt).bind(this,s,e):c(this,u,"m",Bt).call(this,s,e,t)},Bt=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
+    u,"m",Kr).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,u,"m",Qr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,u,"m",Xr).call(
+    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",Zr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
+    u,"m",rn).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,u,"m",le).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
+    BLOB_STRING:return c(this,u,"m",nt).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,u,"m",ln).call(this,t[m.RESP_TYPES.
+    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",dn).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",un).call(this,n);case m.
+    RESP_TYPES.ARRAY:return c(this,u,"m",qt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,u,"m",pn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,u,"m",mn).
     call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},qt=function(e,t){return t[c(this,p,"f")]===E["-"]?(b(this,p,c(this,
-    p,"f")+4,"f"),null):c(this,d,"m",fn).call(this,c(this,d,"m",ae).call(this,0,t),e,t)},fn=function(e,t,n){return typeof e=="function"?c(this,d,"m",Qi).bind(this,e,
-    t):c(this,d,"m",st).call(this,new Array(e),0,t,n)},Qi=function(e,t,n){return c(this,d,"m",fn).call(this,e(n),t,n)},st=function r(e,t,n,s){for(let i=t;i<e.length;i++){
-    if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,i,n);let o=c(this,d,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,d,"m",Xi).bind(this,
-    e,i,o,n);e[i]=o}return e},Xi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,d,"m",st).call(this,
-    e,t,s,i))},pn=function(e,t){let n=c(this,d,"m",ae).call(this,0,t);return typeof n=="function"?c(this,d,"m",Ji).bind(this,n,e):c(this,d,"m",yn).call(this,n,e,t)},
-    Ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",yn).call(this,s,t,n)},yn=function(e,t,n){return t[m.RESP_TYPES.
-    SET]===Set?c(this,d,"m",hn).call(this,new Set,e,t,n):c(this,d,"m",st).call(this,new Array(e),0,t,n)},hn=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
-    return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Zi).bind(this,e,t,i,n);e.add(i),--t}return e},
-    Zi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,d,"m",hn).call(this,e,t-1,s,i))},mn=function(e,t){
-    let n=c(this,d,"m",ae).call(this,0,t);return typeof n=="function"?c(this,d,"m",eo).bind(this,n,e):c(this,d,"m",gn).call(this,n,e,t)},eo=function r(e,t,n){let s=e(
-    n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",gn).call(this,s,t,n)},gn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
-    this,d,"m",Ut).call(this,new Map,e,t,n);case Array:return c(this,d,"m",st).call(this,new Array(e*2),0,t,n);default:return c(this,d,"m",jt).call(this,{},e,t,n)}},
-    Ut=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",Sn).call(this,n,s);if(typeof i=="functio\
-    n")return c(this,d,"m",to).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",it).bind(this,e,t,i,c(this,d,"m",Y).bind(this,n),n);let o=c(this,d,
-    "m",Y).call(this,n,s);if(typeof o=="function")return c(this,d,"m",it).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},Sn=function(e,t){var n;let s=t[c(this,p,"f")];
-    return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",bn).bind(this,s,e):c(this,d,"m",bn).call(this,s,e,t)},bn=function(e,t,n){switch(e){case m.RESP_TYPES.
-    SIMPLE_STRING:return c(this,d,"m",le).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",nt).call(this,String,n);default:return c(this,d,"m",
-    Bt).call(this,e,t,n)}},to=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
-    this,d,"m",it).bind(this,e,t,o,c(this,d,"m",Y).bind(this,s),s);let a=c(this,d,"m",Y).call(this,s,i);return typeof a=="function"?c(this,d,"m",it).bind(this,e,t,o,
-    a,s):(e.set(o,a),c(this,d,"m",Ut).call(this,e,t-1,s,i))},it=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,d,"m",r).bind(this,e,t,n,a,i):
-    (e.set(n,a),c(this,d,"m",Ut).call(this,e,t-1,i,o))},jt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(
-    this,d,"m",Sn).call(this,n,s);if(typeof i=="function")return c(this,d,"m",ro).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",ot).bind(this,e,
-    t,i,c(this,d,"m",Y).bind(this,n),n);let o=c(this,d,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,d,"m",ot).bind(this,e,t,i,o,n);i==="__proto__"||i===
+    p,"f")+4,"f"),null):c(this,u,"m",fn).call(this,c(this,u,"m",ae).call(this,0,t),e,t)},fn=function(e,t,n){return typeof e=="function"?c(this,u,"m",Qi).bind(this,e,
+    t):c(this,u,"m",st).call(this,new Array(e),0,t,n)},Qi=function(e,t,n){return c(this,u,"m",fn).call(this,e(n),t,n)},st=function r(e,t,n,s){for(let i=t;i<e.length;i++){
+    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Xi).bind(this,
+    e,i,o,n);e[i]=o}return e},Xi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",st).call(this,
+    e,t,s,i))},pn=function(e,t){let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",Ji).bind(this,n,e):c(this,u,"m",yn).call(this,n,e,t)},
+    Ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",yn).call(this,s,t,n)},yn=function(e,t,n){return t[m.RESP_TYPES.
+    SET]===Set?c(this,u,"m",hn).call(this,new Set,e,t,n):c(this,u,"m",st).call(this,new Array(e),0,t,n)},hn=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
+    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,u,"m",Zi).bind(this,e,t,i,n);e.add(i),--t}return e},
+    Zi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",hn).call(this,e,t-1,s,i))},mn=function(e,t){
+    let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",eo).bind(this,n,e):c(this,u,"m",gn).call(this,n,e,t)},eo=function r(e,t,n){let s=e(
+    n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",gn).call(this,s,t,n)},gn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
+    this,u,"m",Ut).call(this,new Map,e,t,n);case Array:return c(this,u,"m",st).call(this,new Array(e*2),0,t,n);default:return c(this,u,"m",jt).call(this,{},e,t,n)}},
+    Ut=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Sn).call(this,n,s);if(typeof i=="functio\
+    n")return c(this,u,"m",to).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",it).bind(this,e,t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,
+    "m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",it).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},Sn=function(e,t){var n;let s=t[c(this,p,"f")];
+    return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",bn).bind(this,s,e):c(this,u,"m",bn).call(this,s,e,t)},bn=function(e,t,n){switch(e){case m.RESP_TYPES.
+    SIMPLE_STRING:return c(this,u,"m",le).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",nt).call(this,String,n);default:return c(this,u,"m",
+    Bt).call(this,e,t,n)}},to=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
+    this,u,"m",it).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",it).bind(this,e,t,o,
+    a,s):(e.set(o,a),c(this,u,"m",Ut).call(this,e,t-1,s,i))},it=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,u,"m",r).bind(this,e,t,n,a,i):
+    (e.set(n,a),c(this,u,"m",Ut).call(this,e,t-1,i,o))},jt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(
+    this,u,"m",Sn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",ro).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",ot).bind(this,e,
+    t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",ot).bind(this,e,t,i,o,n);i==="__proto__"||i===
     "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},ro=function r(e,t,n,s,i){let o=n(i);if(typeof o==
-    "function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,d,"m",ot).bind(this,e,t,o,c(this,d,"m",Y).bind(this,s),s);let a=c(
-    this,d,"m",Y).call(this,s,i);return typeof a=="function"?c(this,d,"m",ot).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
-    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,d,"m",jt).call(this,e,t-1,s,i))},ot=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
-    d,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,d,
+    "function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,u,"m",ot).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(
+    this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",ot).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
+    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,u,"m",jt).call(this,e,t-1,s,i))},ot=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
+    u,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,u,
     "m",jt).call(this,e,t-1,i,o))};_n={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var co=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var oo=ee(),Rd=j(),ao=Di(),N=io(),lo=(0,Rd.Debug)("dataHandler"),Rn=class{constructor(e,t){
     this.redis=e;let n=Pd(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
@@ -2911,8 +2911,8 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Bd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
-    ensurePrepared(a,s.definition);Promise.resolve(u).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Bd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
+    ensurePrepared(a,s.definition);Promise.resolve(d).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
     let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new fo.default("h\
     import",["PREPARE",t.name,...t.fields]);po.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
@@ -2923,7 +2923,7 @@ data:
     Md;function Id(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||ho(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}P.interceptHimportCommand=Id;function Dd({
     owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Re.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
-     available for the pipeline")),!0;l=h,s(l)}let u=a.coordinator.prepareCommands(l,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}P.interceptHimportPipeline=
+     available for the pipeline")),!0;l=h,s(l)}let d=a.coordinator.prepareCommands(l,e);return d?(d.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}P.interceptHimportPipeline=
     Dd;function Ld(r,e){let t=Re.get(r);t&&(t.role=e)}P.setHimportRole=Ld;function Nd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[P.hasHimportCoordinator]=
     !1}P.unbindHimportCoordinator=Nd;function ho(r){return po.has(r)}P.isInternalHimportCommand=ho;function mo(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
     RE","DISCARD","DISCARDALL"].includes(yo(r.args[0]))}P.isHimportControlCommand=mo;function $d(r,e){if(!mo(e)||r.length===0)return!1;let t=r.map(n=>{let s=new fo.
@@ -2995,13 +2995,13 @@ data:
     r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,xo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
     0)return n[0]}}O.getFirstValueInFlattenedArray=Po;function Zd(r,e){if((0,Gt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,Gt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
     if(n.length)return t[n[0]]}return Po(e)}function vo(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(xo.noop),(0,Ro.default)(
-    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}vo(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Xd(`${i}${Zd(
-    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,Gt.exists)(t)&&(0,Gt.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
-    has(o)){let u=r.pipeline();u[O.kExec]=!1,u[O.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(To,r,
-    o));let l=new Promise(function(u,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,Ro.default)(l,s)}
+    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}vo(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Xd(`${i}${Zd(
+    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let d=(0,Gt.exists)(t)&&(0,Gt.hasFlag)(t,"readonly");o+=d?":read":":write"}if(!r._autoPipelines.
+    has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(To,r,
+    o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,Ro.default)(l,s)}
     O.executeWithAutoPipelining=vo});var Ao=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});var eu=require("crypto"),tu=ee(),ru=we(),Mn=class{constructor(e,t=null,n="",s=!1){this.
     lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,eu.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends tu.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
+    class extends tu.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
@@ -3025,8 +3025,8 @@ data:
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
     name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Mo.exists)(l.name,{caseInsensitive:!0})&&(0,Mo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
-    s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,u=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!u&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let L=new au.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
+    s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,d=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!d&&l[S].name!=="asking"&&
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new au.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
     o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
@@ -3043,10 +3043,10 @@ data:
     reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,uu.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
-    l,u={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=lu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),u.destination.redis.
-    stream.write(Buffer.concat(l))):u.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    u,n);return t.promise}}});var Fn=g(Q=>{"use strict";Object.defineProperty(Q,"__esModule",{value:!0});Q.traceConnect=Q.traceBatch=Q.traceCommand=Q.sanitizeArgs=void 0;var yu=[{regex:/^ECHO/i,
+    l,d={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
+    f.length>=lu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
+    stream.write(Buffer.concat(l))):d.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
+    d,n);return t.promise}}});var Fn=g(Q=>{"use strict";Object.defineProperty(Q,"__esModule",{value:!0});Q.traceConnect=Q.traceBatch=Q.traceCommand=Q.sanitizeArgs=void 0;var yu=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
     args:-1}];function hu(r,e){let t=0;for(let s of yu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
     t?n.push(String(e[s])):n.push("?");return n}Q.sanitizeArgs=hu;var lt=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
@@ -3057,10 +3057,10 @@ data:
     pipeline=function(n){let s=new qo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
     (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new qo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
     isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Hn.noop),(0,Wn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
-    L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
+    L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let d=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
     it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Hn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,bu.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    _buildBatchContext"in this.redis?(0,bu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Wn.default)(t.call(this).then(function(s){return Array.
     isArray(s)&&(s=(0,Hn.wrapMultiResult)(s)),s}),n)}}zt.addTransactionSupport=ku});var jo=g(Vn=>{"use strict";Object.defineProperty(Vn,"__esModule",{value:!0});function _u(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
     r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Vn.default=_u});var Ho=g((Py,Fo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
@@ -3086,10 +3086,10 @@ data:
     this._capacityMask]);for(n=this._head-1+a&this._capacityMask;i>0;)this._list[n=n-1+a&this._capacityMask]=void 0,i--;e<0&&(this._tail=n)}else{for(this._tail=n,n=
     n+t+a&this._capacityMask,l=o-(t+e);l>0;l--)this.push(this._list[n++]);for(n=this._tail;i>0;)this._list[n=n+1+a&this._capacityMask]=void 0,i--}return this._head<
     2&&this._tail>1e4&&this._tail<=a>>>2&&this._shrinkArray(),s}}};A.prototype.splice=function(e,t){var n=e;if(n===(n|0)){var s=this.size();if(n<0&&(n+=s),!(n>s))if(arguments.
-    length>2){var i,o,a,l=arguments.length,u=this._list.length,f=2;if(!s||n<s/2){for(o=new Array(n),i=0;i<n;i++)o[i]=this._list[this._head+i&this._capacityMask];for(t===
-    0?(a=[],n>0&&(this._head=this._head+n+u&this._capacityMask)):(a=this.remove(n,t),this._head=this._head+n+u&this._capacityMask);l>f;)this.unshift(arguments[--l]);
+    length>2){var i,o,a,l=arguments.length,d=this._list.length,f=2;if(!s||n<s/2){for(o=new Array(n),i=0;i<n;i++)o[i]=this._list[this._head+i&this._capacityMask];for(t===
+    0?(a=[],n>0&&(this._head=this._head+n+d&this._capacityMask)):(a=this.remove(n,t),this._head=this._head+n+d&this._capacityMask);l>f;)this.unshift(arguments[--l]);
     for(i=n;i>0;i--)this.unshift(o[i-1])}else{o=new Array(s-(n+t));var y=o.length;for(i=0;i<y;i++)o[i]=this._list[this._head+n+t+i&this._capacityMask];for(t===0?(a=
-    [],n!=s&&(this._tail=this._head+n+u&this._capacityMask)):(a=this.remove(n,t),this._tail=this._tail-y+u&this._capacityMask);f<l;)this.push(arguments[f++]);for(i=
+    [],n!=s&&(this._tail=this._head+n+d&this._capacityMask)):(a=this.remove(n,t),this._tail=this._tail-y+d&this._capacityMask);f<l;)this.push(arguments[f++]);for(i=
     0;i<y;i++)this.push(o[i])}return a}else return this.remove(n,t)}};A.prototype.clear=function(){this._list=new Array(this._list.length),this._head=0,this._tail=0};
     A.prototype.isEmpty=function(){return this._head===this._tail};A.prototype.toArray=function(){return this._copyArray(!1)};A.prototype._fromArray=function(e){var t=e.
     length,n=this._nextPowerOf2(t);this._list=new Array(n),this._capacityMask=n-1,this._tail=t;for(var s=0;s<t;s++)this._list[s]=e[s]};A.prototype._copyArray=function(e,t){
@@ -3116,7 +3116,7 @@ data:
     function(){if(f)return;o.setTimeout(0),o.destroy();let y=new Error("connect ETIMEDOUT");y.errorno="ETIMEDOUT",y.code="ETIMEDOUT",y.syscall="connect",pe.errorHandler(
     s)(y)}),o.once(a,function(){f=!0,o.setTimeout(0)})}}else if(o.destroyed){let f=s.connector.firstError;f&&process.nextTick(()=>{pe.errorHandler(s)(f)}),process.nextTick(
     pe.closeHandler(s))}else process.nextTick(pe.connectHandler(s));o.destroyed||(o.once("error",pe.errorHandler(s)),o.once("close",pe.closeHandler(s)));let l=function(){
-    s.removeListener("close",u),e()};var u=function(){s.removeListener("ready",l),t(new Error(ne.CONNECTION_CLOSED_ERROR_MSG))};s.once("ready",l),s.once("close",u)})})}disconnect(e=!1){
+    s.removeListener("close",d),e()};var d=function(){s.removeListener("ready",l),t(new Error(ne.CONNECTION_CLOSED_ERROR_MSG))};s.once("ready",l),s.once("close",d)})})}disconnect(e=!1){
     e||(this.manuallyClosing=!0),this.reconnectTimeout&&!e&&(clearTimeout(this.reconnectTimeout),this.reconnectTimeout=null),this.status==="wait"?pe.closeHandler(this)():
     this.connector.disconnect()}end(){this.disconnect()}duplicate(e){return new r({...this.options,...e??{}})}get mode(){return this.options.monitor?"monitor":(0,ne.
     isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,Gn.default)(
@@ -3168,7 +3168,7 @@ data:
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
     message}". You can disable ready check with "enableReadyCheck". More: https://github.com/luin/ioredis/wiki/Disable-ready-check.`),e(null,{})):e(n);if(typeof s!=
     "string")return e(null,s);let i={},o=s.split(`\r
-    `);for(let a=0;a<o.length;++a){let[l,...u]=o[a].split(":"),f=u.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
+    `);for(let a=0;a<o.length;++a){let[l,...d]=o[a].split(":"),f=d.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;he("Redis server still loading, trying again in "+l+"ms"),
     setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Go=He.hasHimportCoordinator;ge.Cluster=wu.default;ge.Command=me.default;ge.defaultOptions=zo.DEFAULT_REDIS_OPTIONS;
     (0,Pu.default)(ge,Yo.EventEmitter);(0,Tu.addTransactionSupport)(ge.prototype);zn.default=ge});var Kn=g((v,Qo)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
@@ -3241,10 +3241,10 @@ data:
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
     ra,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
     0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==ta)throw new q("a line does not end in CR LF");let l=String.
-    fromCharCode(i[o]),u=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,u),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
+    fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
     o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==ta||a[l+s+1]!==ra)throw new q("a bulk \
-    string is longer than its declared length");let u=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:u}:n==="="?u.slice(
-    4):u),i}parseLine(e,t){let n=Uu[e]?.(t),s=Fu[e];if(n!==void 0)this.add(n);else if(ju.includes(e))this.startBulk(e,na(t));else if(s)this.startList(s.kind,s.per*na(
+    string is longer than its declared length");let d=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
+    4):d),i}parseLine(e,t){let n=Uu[e]?.(t),s=Fu[e];if(n!==void 0)this.add(n);else if(ju.includes(e))this.startBulk(e,na(t));else if(s)this.startList(s.kind,s.per*na(
     t));else throw new q(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new q(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new q(`lists nested more than ${this.limits.depth}\
      deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ea),this.open.push({kind:e,items:[],left:t}),
@@ -3289,7 +3289,7 @@ data:
     kind==="reply")return;let n=Te(t,this.address);if(n instanceof ke)return n.message;throw n}};function Jt(r,e){if(r.kind==="reply")return r.reply;throw Te(r,e)}function Te(r,e){
     switch(r.kind){case"silent":return new be(`${e}: ${dt(r.message)}`);case"refused":case"untrusted":return new be(`${e}: ${r.message}`);default:return new ke(r.message)}}
     function dt(r){return r??`no reply within ${C/1e3} s`}function se(r,{user:e,password:t,tls:n},s){let i=z.open({...r,user:e,password:t,tls:n,connectTimeoutMs:C});
-    return es(new ct(i,C),s)}async function es(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return W(r,s=>se(s,e,n),t)}function ts(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:u})=>({host:l,port:u})),
+    return es(new ct(i,C),s)}async function es(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return W(r,s=>se(s,e,n),t)}function ts(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:d})=>({host:l,port:d})),
     name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},failoverDetector:!0}}
     var ut=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new er.Redis({...ts(e),lazyConnect:!0,retryStrategy:null,
     maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:C,commandTimeout:C,sentinelCommandTimeout:C,sentinelRetryStrategy:()=>null,sentinelReconnectStrategy:()=>null}),
@@ -3301,12 +3301,12 @@ data:
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply")}}function ef(r){
     return H(r)?r.map(e=>ss(ns(e))):[]}function tf(r){return(H(r)?r.map(ns):[]).map(t=>({...ss(t),priority:Number(t.get("slave-priority")??-1),linkUp:t.get("master-\
     link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function rs(r){if(!H(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<
-    65536?{host:r[0],port:e}:void 0}async function tr(r,e,t){let n=u=>r.send(["SENTINEL",u,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];
-    for(let u of s){if(u.kind!=="reply")return u;i.push(u.reply)}let[o=[],a=[],l=[]]=i;return{...Zu(o),replicas:tf(a),otherSentinels:ef(l)}}function ns(r){let e=new Map;
+    65536?{host:r[0],port:e}:void 0}async function tr(r,e,t){let n=d=>r.send(["SENTINEL",d,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];
+    for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...Zu(o),replicas:tf(a),otherSentinels:ef(l)}}function ns(r){let e=new Map;
     if(H(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function ss(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.
     get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var aa=500;async function la(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];
-    if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,aa)??Xn(o,a,aa)),u=`Sentinel\
-     ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${u}: ${Se(l)}`};let f=rs(l.reply);return f?rf(r.server(f.host,f.port)):{kind:"error",message:`${u}\
+    if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,aa)??Xn(o,a,aa)),d=`Sentinel\
+     ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=rs(l.reply);return f?rf(r.server(f.host,f.port)):{kind:"error",message:`${d}\
      does not monitor a master '${n}'`}}async function rf(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&H(t.reply)&&t.reply[0]===
     "master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${Se(t)}`}:{kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>da(n,{...r,password:r.sentinelPassword},s=>sf(s,r.masterName)))),t=await Promise.all(fa({sentinels:e}).
     map(n=>da(n,r,of)));return{sentinels:e,servers:await nf(t)}}async function nf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
@@ -3318,8 +3318,8 @@ data:
     s).replace(`${n}: `,"")}}}async function sf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),tr(
     r,e,C),t("CKQUORUM",e)]),a=rs(Jt(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Te(i,r.address);return{...i,
     id:String(Jt(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(Jt(o,r.address))}}async function of(r){let[e,t]=await Promise.all([r.ask("\
-    ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=We(String(t)),u=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?w({host:s,port:i}):
-    "",link:a?o:"",online:Qt(l).filter(({state:f})=>n==="master"&&f==="online").map(w),goodReplicas:u===void 0?void 0:Number(u)}}function _e({flags:r}){let e=["s_do\
+    ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=We(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?w({host:s,port:i}):
+    "",link:a?o:"",online:Qt(l).filter(({state:f})=>n==="master"&&f==="online").map(w),goodReplicas:d===void 0?void 0:Number(d)}}function _e({flags:r}){let e=["s_do\
     wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ha=50,af=2,lf=1e4,cf=100,df=`
     local key, limit = KEYS[1], 256
     local function read(command, ...) return redis.call(command, key, ...) end
@@ -3340,7 +3340,7 @@ data:
     i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await W(o,a=>uf(i,a,e,t),{expected:"the same data \
     on every server",fix:"check which value is right. If it is the master's, see docs/verification.md#compare-the-data"}),`a sample of up to ${t} keys is equal on t\
     he master and ${o.length} replicas`}async function uf(r,e,t,n){let[s,i]=[pa(r,t),pa(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of ff(o,n/2)){await Promise.
-    all([s,i].map(y=>y.ask("SELECT",String(a))));let u=await hf(s,i,l);if(!u)continue;return`the key ${JSON.stringify(u.toString("utf8",0,cf))} in database ${a} dif\
+    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await hf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,cf))} in database ${a} dif\
     fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function pa(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:C};
     return new ct(z.open(s,{encoding:"latin1"}),C)}async function*ff(r,e){let t=ia(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
     await r.ask("SELECT",String(s));let a=(await(n<=e?pf(r,e):yf(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
@@ -3369,8 +3369,8 @@ data:
     (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function as(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
     s)}return Buffer.concat(t).toString()}async function ir(r){return as(await pt((0,sr.request)(r)))}var Ca=require("node:timers/promises"),ls=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,Ca.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function or(r,e){let{delayMs:t,maxDelayMs:n=t,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ls(t,n);for(let u=1;;u++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,u)}await l.wait(i)}}var wf=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=V(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ls(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
+    a)throw f;o?.(f,d)}await l.wait(i)}}var wf=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=V(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
     inel reports a master");return or(()=>Ef(t,r.agentPort),{delayMs:ie,timeoutMs:bt})}async function Ef(r,e){let t=await ir({host:r,port:e,path:"/status",timeout:C}).
     catch(o=>{throw new _(`the agent of the master ${r} does not reply: ${T(o)}`)}),{conditions:n,known:s}=nr(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
     throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>wf.includes(o));if(i.length===0)return"the other pods can repla\
@@ -3384,8 +3384,8 @@ data:
     ed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function cs(r,{
     settings:e},t,n){let s=await se(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} \
     accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Rf=864e5;async function Ba({survey:r,settings:e}){let t=[...X(await r()),
-    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await W(t,async a=>{let l=await xf(a,e);n.push(l);let u=Date.parse(l.valid_to);s=Math.min(s,u);let f=(u-Date.now())/
-    Rf;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${Oa(u)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
+    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await W(t,async a=>{let l=await xf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
+    Rf;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${Oa(d)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
     days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Ia.checkServerIdentity)(
     o,a)))throw new R(`a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`\
     verified on ${t.length} servers and Sentinels; the earliest expiry is on ${Oa(s)}`}function xf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Oe({host:r,
@@ -3399,8 +3399,8 @@ data:
     e);if(s.length!==1)throw new R(t.map(({address:i,view:o})=>`${i} reports ${o.named}`).join(", "),"the same master from all Sentinels","wait if a failover is in \
     progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function Fa({survey:r}){let e=us(
     await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`th\
-    e stale Sentinel ${w(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&_e(h)!=="").map(h=>`${w(h)} ${_e(h)}`),u=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
-    i.id&&!u.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
+    e stale Sentinel ${w(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&_e(h)!=="").map(h=>`${w(h)} ${_e(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
+    i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
      addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new R(n.join("; "),`${e.length} different Sentinels, each of which sees the other ${e.
     length-1} as up and has no stale entries`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");
     return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function Ha({survey:r,settings:e}){let t=us(await r()),n=t.filter(({view:i})=>i.
@@ -3425,7 +3425,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-983530ab
+  name: company-verify-5b12bbbb
 data:
   verify.cjs.part2: |
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
@@ -3440,25 +3440,25 @@ data:
      is '${n.link}'`])}function Cf(r,e,t){let n=e.filter(s=>_e(s)!=="").map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
     length} replicas`,...n]}var ds="replicated by the verification";async function Va(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;
     await e.ask("SET",s,ds);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Me)),l=Date.now()-o;if(Number(a)!==i)throw new R(`WAIT confirmed a write on only ${a}\
-     of the replicas within ${Me} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let u={expected:"the va\
-    lue that was just written, on each replica",fix:"check whether that replica has another master or accepts writes"};return await Pe(await Ya(r),n,u,async f=>{let y=await f.
+     of the replicas within ${Me} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let d={expected:"the va\
+    lue that was just written, on each replica",fix:"check whether that replica has another master or accepts writes"};return await Pe(await Ya(r),n,d,async f=>{let y=await f.
     ask("GET",s);return y===ds?void 0:`${f.address} has ${JSON.stringify(y)}`}),`a write reached all ${i} replicas in ${l} ms`}async function Ga(r){let e=r.keys.name(
     "read-only"),t=await Ya(r),n={expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client t\
     hat changed it"};return await Pe(t,r.settings,n,async s=>{let i=await s.errorOf("SET",e,ds);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replie\
     d '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length} replicas refuse writes`}async function Ya({survey:r}){let e=await r(),t=M(e);
     return X(e).filter(n=>!t.includes(w(n)))}async function za({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-\
-    replicas-max-lag",e.maxLagSeconds]);let n=t.map(([i,o])=>`${i} ${o}`).join(", "),s={expected:`${n} on each server`,fix:`run ${t.map(([i,o])=>`CONFIG SET ${i} ${o}`).
-    join(", ")} on these servers, and find the client that changed the configuration`};return await Pe(X(await r()),e,s,async i=>{let a=(await Promise.all(t.map(([l])=>i.
-    ask("CONFIG","GET",l)))).map(l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],u)=>a[u]===l))return`${t.map(([l],u)=>`${l} ${a[u]}`).join(", ")} on\
-     ${i.address}`}),`${n} on each server`}var dr=require("node:crypto"),_l=require("node:stream/consumers"),ht=require("node:timers/promises");var fs=require("node:crypto");function Af(r,e){return(0,fs.createHmac)("sha256",e).update(r).digest("hex")}function Ka(r,e,t){return Af(`switchover ${r} ${e}`,t)}function Qa(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var Xa="/incarnation",Ja="x-signature";function Of(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Qa(
+    replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each s\
+    erver`,fix:`if a rolling update is in progress, wait until it has finished. Otherwise, run ${s} on these servers, and find the client that changed the configura\
+    tion`};return await Pe(X(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.NaN);
+    if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var dr=require("node:crypto"),_l=require("node:stream/consumers"),ht=require("node:timers/promises");var fs=require("node:crypto");function Af(r,e){return(0,fs.createHmac)("sha256",e).update(r).digest("hex")}function Ka(r,e,t){return Af(`switchover ${r} ${e}`,t)}function Qa(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var Xa="/incarnation",Ja="x-signature";function Of(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Qa(
     n,s)<=0}function Za(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Of(r)}function el(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
-    find((t,n)=>t?.head===n&&e(n))?.head}function tl(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Mf=2e3;function rl(r,e,t,n){let{acks:s}=e,i=il(s,t),o=tl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
-    from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:u===null?null:Math.round(u),writers:n,acknowledged:s.
+    find((t,n)=>t?.head===n&&e(n))?.head}function tl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Mf=2e3;function rl(r,e,t,n){let{acks:s}=e,i=il(s,t),o=tl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
+    from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
     function nl(r,{acks:e},t,n){let s=[],i=il(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>Mf?s.push({found:`\
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Mf?s.push({found:`\
     no write acknowledged in the last ${ol(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
     e. If the recovery was only slow, raise the drill's 'limit'"}),s}function sl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
@@ -3476,9 +3476,9 @@ data:
     redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Df),a=e.wait(i,If).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Zt(l)?(this.refused++,this.refusal=T(l)):this.unanswered++}}},
     ll=500,dl=1e3;async function ul(r,e){let t=new Map;return await pl(r,e,"MGET",(n,s)=>{let i=H(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function fl(r,e){return pl(r,e,"UNLINK",()=>{})}async function pl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let u=i??await la(Lf(r),
-    o++);if(!(u instanceof z))throw new Error(Se(u));let f=await u.send([t,...l],dl);if(i=f.kind==="reply"?u:void 0,f.kind==="reply")return f.reply;throw u.close(),
-    new Error(Se(f))};try{for(let l=0;l<e.length;l+=ll){let u=e.slice(l,l+ll);n(u,await or(()=>a(u),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
+    null)}),t}function fl(r,e){return pl(r,e,"UNLINK",()=>{})}async function pl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await la(Lf(r),
+    o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],dl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
+    new Error(Se(f))};try{for(let l=0;l<e.length;l+=ll){let d=e.slice(l,l+ll);n(d,await or(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
     function Lf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=dl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
     tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var yl=require("node:http");function hl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[el(e)??-1];a&&t(a)});Promise.
     allSettled(n).then(()=>t(void 0))})}var Nf=64*1024;async function ml({host:r,port:e},t){let n=await pt((0,yl.request)({host:r,port:e,path:Xa,timeout:t})),s=await as(
@@ -3486,36 +3486,36 @@ data:
     r,n,e.servers-1)]}function $f(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${I(s)})`]}function cr(r,e){let t=M(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
-    flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:u})=>a==="replica"&&l==="connected"&&u===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Bf(l,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
+    flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Bf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
      within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Bf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function gl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await J(s-
-    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:hs(o,r),l=o===void 0||a.length>0?a:cr(o,r);if(o!==void 0&&l.length===0)return o;let u=Date.now(),f=`${((u-
-    n)/1e3).toFixed(1)} s`;if(u>=s){if(o!==void 0&&a.length===0)return o;throw new _(`not ready after ${f} (READY_TIMEOUT): ${I(a)}`)}let y=I(l);(y!==i.text||u-i.at>=
-    Ls)&&(e(`${f}: ${y}`),i={text:y,at:u}),await yt(ie,s,t)}}async function Sl(r,e,t=()=>ve(r)){let n=Date.now()+bt;for(;;){let s=await t();if(Date.now()>=n||cr(s,r).
+    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:hs(o,r),l=o===void 0||a.length>0?a:cr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
+    n)/1e3).toFixed(1)} s`;if(d>=s){if(o!==void 0&&a.length===0)return o;throw new _(`not ready after ${f} (READY_TIMEOUT): ${I(a)}`)}let y=I(l);(y!==i.text||d-i.at>=
+    Ls)&&(e(`${f}: ${y}`),i={text:y,at:d}),await yt(ie,s,t)}}async function Sl(r,e,t=()=>ve(r)){let n=Date.now()+bt;for(;;){let s=await t();if(Date.now()>=n||cr(s,r).
     length===0)return s;await yt(ie,n,e)}}async function yt(r,e,t){await J(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function bl(r,e,t,n){if(!r.receiving)
     return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>M(await ve(r)).length>0,a=ws(e);for(;;){let l=await hl(s.map(S=>ml(S,C)));if(l?l.phase==="active":await o())
-    return;let{load:u,attached:f}=l??{};if(u?.state==="failed"){let S=`a failed data load from ${u.source}: ${u.problem??"no reason was recorded"}`;throw new R(S,"a\
+    return;let{load:d,attached:f}=l??{};if(d?.state==="failed"){let S=`a failed data load from ${d.source}: ${d.problem??"no reason was recorded"}`;throw new R(S,"a\
      complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&Za(l))return"this site is a standby with a complete copy of the data. The rem\
-    aining checks run only on an active site";if(i&&!r.drill&&f&&u?.state==="complete")return`receiving data: the copy of ${u.source} is complete. The remaining che\
-    cks run only after the cutover`;let y=u?`the load from ${u.source} is ${u.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
+    aining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.source} is complete. The remaining che\
+    cks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
     , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await yt(ie,n,t)}}async function wl(r,e){let t=await Uf(r,e),n=new Ve,s=new lr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await jf(
     r,t,s);return await Ff(r,o,s,a)}finally{await s.stop(),await fl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
     e within 30 minutes: ${T(o)}`)}),process.off("unhandledRejection",i)}}async function Uf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
     ({name:i})=>i);if(n.length>0)throw kl(`${I(n)} not healthy`,"Fix these checks first");let s=await Rl(r,G.promotable,El(r),e);if(typeof s!="string")return s;throw kl(
     s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function kl(r,e){return new _(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function jf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,u={from:o,
+    needs full redundancy: ${r}. ${e}`)}async function jf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
     began:a},f,y=async h=>{let S=await Rl(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
     d; still waiting for: ${S}`)};i.start();try{await Vf(i,n),await(0,ht.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),u={...u,...await Gf(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=Wf(o);u={...u,to:M(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...El(r)(S)]),u={...u,healthyAt:performance.now()},
-    await(0,ht.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...u,ended:performance.now()},failure:f}}
+    running; switching over from the master ${o}`),d={...d,...await Gf(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=Wf(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...El(r)(S)]),d={...d,healthyAt:performance.now()},
+    await(0,ht.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},failure:f}}
     async function Ff({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof R?[]:[T(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
     length} writes acknowledged, but not read back to check for losses`;try{a=await ul(r,[...a.keys()]);let f=rl(n,s,a,e.writers);t(f),l=sl(f)}catch(f){o.push(`the \
-    writes could not be read back from a master: ${T(f)}`)}let u=nl(n,s,a,e);if(i instanceof R&&u.unshift(i),u.length>0)throw new R([...u.map(f=>f.found),...o,l].join(
-    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(u.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
+    writes could not be read back from a master: ${T(f)}`)}let d=nl(n,s,a,e);if(i instanceof R&&d.unshift(i),d.length>0)throw new R([...d.map(f=>f.found),...o,l].join(
+    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
     [...o,l].join("; "));return l}var Hf=1e3;function El(r){return e=>{let t=hs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${w(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...cr(e,r),...n,
     ...s]}}function Wf(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
@@ -3524,19 +3524,19 @@ data:
     t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,ht.setTimeout)(20,void 0,{signal:e})}}async function Gf(r,e,t){
     let{sentinels:n,servers:s}=await ve(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new _(`the switchover was refused, \
     and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:V(o)?.host??o,port:ga},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),u=(0,dr.randomUUID)(),f=performance.now();await Yf(r,a,{id:u,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${T(h)}`)});
-    let y=await zf(a,u,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new R(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
+    0)),d=(0,dr.randomUUID)(),f=performance.now();await Yf(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${T(h)}`)});
+    let y=await zf(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new R(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
     "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function Yf({topology:r,password:e="",
-    tls:t},n,s){let i=JSON.stringify(s),o=(0,dr.createHash)("sha256").update(e).digest("hex"),a={[Ja]:Ka(r,i,o)},l={method:"POST",path:Ds,headers:a,timeout:C},u=await pt(
-    va({...n,tls:t},l),i),f=await(0,_l.text)(u);if(u.statusCode!==202)throw new Error(f.trim())}async function zf(r,e,t){let n=performance.now()+4e4;for(;performance.
+    tls:t},n,s){let i=JSON.stringify(s),o=(0,dr.createHash)("sha256").update(e).digest("hex"),a={[Ja]:Ka(r,i,o)},l={method:"POST",path:Ds,headers:a,timeout:C},d=await pt(
+    va({...n,tls:t},l),i),f=await(0,_l.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function zf(r,e,t){let n=performance.now()+4e4;for(;performance.
     now()<n;){await(0,ht.setTimeout)(250,void 0,{signal:t});let o=(await ir({...r,path:"/status",timeout:C}).then(nr,()=>{}))?.switchovers?.find(a=>a.id===e);if(o)return o}
     throw new _(`the agent at ${w(r)} reported no result within ${4e4/1e3} s. It may have been restarted`)}async function xl(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await Kf(r,i,n);return a!==
     void 0&&await Qf(r,[...e,...sp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await mt("services",()=>Ua(r,o,n))),r.
     drill!==void 0&&i.checked(await Xf(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function Kf(r,e,t){let n=Date.now(),s;return e.checked(await mt("readiness",async()=>{
     let i=n+r.readyTimeoutSeconds*1e3,o=await bl(r,e.waiting,t,i);return o!==void 0?o:(s=await gl(r,e.waiting,t,n),`${tp(s)} after ${((Date.now()-n)/1e3).toFixed(1)}\
      s`)})),s}async function Qf(r,e,t,n){let s=new ut(r),i=new Ve,o,a=AbortSignal.any([n,AbortSignal.timeout(kt)]),l={settings:r,client:s,keys:i,survey:()=>(o??=Sl(
-    r,a),o)};for(let f of e)t.checked(await Jf(f,l,a));let u=await ep(l);u!==void 0&&t.checked(u),s.close()}async function Xf(r,e,t,n,s){let i,o=u=>n.waiting(u,"dri\
-    ll"),a=u=>{i=u},l=await mt("drill",()=>wl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Jf(r,e,t){return mt(
+    r,a),o)};for(let f of e)t.checked(await Jf(f,l,a));let d=await ep(l);d!==void 0&&t.checked(d),s.close()}async function Xf(r,e,t,n,s){let i,o=d=>n.waiting(d,"dri\
+    ll"),a=d=>{i=d},l=await mt("drill",()=>wl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Jf(r,e,t){return mt(
     r.name,async()=>{let n=await J(kt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new _(`the checks\
      timed out after ${kt/1e3} s`);return n})}async function mt(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Zf);return{name:r,milliseconds:Date.
     now()-t,...n}}function Zf(r){return r instanceof R?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"unhealthy",found:`\

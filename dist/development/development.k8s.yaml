@@ -472,9 +472,9 @@ metadata:
       ConfigMap/development-agent-809cf88b
       ConfigMap/development-agent-7d12effd
       ConfigMap/development-config-9372655c
-      ConfigMap/development-verify-8945ed21
-      ConfigMap/development-verify-983530ab
-      Job.batch/development-verify-240af77a
+      ConfigMap/development-verify-0d8a51eb
+      ConfigMap/development-verify-5b12bbbb
+      Job.batch/development-verify-d90ea970
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-240af77a
+  name: development-verify-d90ea970
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1186,9 +1186,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-8945ed21
+                  name: development-verify-0d8a51eb
               - configMap:
-                  name: development-verify-983530ab
+                  name: development-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

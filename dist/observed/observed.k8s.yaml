@@ -530,9 +530,9 @@ metadata:
       ConfigMap/observed-agent-7d12effd
       ConfigMap/observed-config-1ff66e72
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-8945ed21
-      ConfigMap/observed-verify-983530ab
-      Job.batch/observed-verify-9c3d9c7a
+      ConfigMap/observed-verify-0d8a51eb
+      ConfigMap/observed-verify-5b12bbbb
+      Job.batch/observed-verify-454cf70d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -4557,7 +4557,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-9c3d9c7a
+  name: observed-verify-454cf70d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4653,9 +4653,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-8945ed21
+                  name: observed-verify-0d8a51eb
               - configMap:
-                  name: observed-verify-983530ab
+                  name: observed-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

@@ -485,9 +485,9 @@ metadata:
       ConfigMap/production-agent-809cf88b
       ConfigMap/production-agent-7d12effd
       ConfigMap/production-config-96ba86dd
-      ConfigMap/production-verify-8945ed21
-      ConfigMap/production-verify-983530ab
-      Job.batch/production-verify-1ff3386a
+      ConfigMap/production-verify-0d8a51eb
+      ConfigMap/production-verify-5b12bbbb
+      Job.batch/production-verify-266db263
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-1ff3386a
+  name: production-verify-266db263
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1206,9 +1206,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-8945ed21
+                  name: production-verify-0d8a51eb
               - configMap:
-                  name: production-verify-983530ab
+                  name: production-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

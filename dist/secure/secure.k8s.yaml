@@ -522,9 +522,9 @@ metadata:
       ConfigMap/secure-agent-809cf88b
       ConfigMap/secure-agent-7d12effd
       ConfigMap/secure-config-14e78fca
-      ConfigMap/secure-verify-8945ed21
-      ConfigMap/secure-verify-983530ab
-      Job.batch/secure-verify-0b65c9c1
+      ConfigMap/secure-verify-0d8a51eb
+      ConfigMap/secure-verify-5b12bbbb
+      Job.batch/secure-verify-75fab4ae
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-0b65c9c1
+  name: secure-verify-75fab4ae
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1369,9 +1369,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-8945ed21
+                  name: secure-verify-0d8a51eb
               - configMap:
-                  name: secure-verify-983530ab
+                  name: secure-verify-5b12bbbb
         - name: password
           secret:
             defaultMode: 288

@@ -214,10 +214,11 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
   // The maximum lag has no effect unless writes require replicas.
   if (settings.minReplicas > 0) expected.push(['min-replicas-max-lag', settings.maxLagSeconds]);
   const text = expected.map(([name, value]) => `${name} ${value}`).join(', ');
+  const commands = expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ');
 
   const remedy = {
     expected: `${text} on each server`,
-    fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed the configuration`,
+    fix: `if a rolling update is in progress, wait until it has finished. Otherwise, run ${commands} on these servers, and find the client that changed the configuration`,
   };
   await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
     const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));

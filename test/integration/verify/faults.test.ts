@@ -93,6 +93,7 @@ describe('the program exits with 1 when', () => {
     server(1).ask('CONFIG', 'SET', 'min-replicas-max-lag', '3');
     expect(failed(outcome)).toEqual(['write-safety']);
     expect(line(outcome, 'write-safety')).toContain('min-replicas-max-lag 9 on 127.17.2.2:6379');
+    expect(line(outcome, 'write-safety')).toContain('to fix: if a rolling update is in progress, wait');
     expect([outcome.code, unused.code]).toEqual([1, 0]);
   });
 
