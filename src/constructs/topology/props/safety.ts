@@ -77,10 +77,12 @@ export function* writeSafetyRules(
     };
   } else if (replicas > 0 && servers >= 2 && replicas > servers - 2) {
     const isChosen = props.writeSafety?.minReplicasToWrite !== undefined;
-    const allowed = `minReplicasToWrite: ${Math.max(0, servers - 2)}`;
+    const allowed = `minReplicasToWrite: ${servers - 2}`;
+    const isTooFew = settings.profile.values.strict && servers - 2 < majorityOfReplicas(servers);
+    const alternative = isTooFew ? '' : `, or set '${isChosen ? allowed : `writeSafety: { ${allowed} }`}'`;
     yield {
       path: isChosen ? ['writeSafety', 'minReplicasToWrite'] : ['servers'],
-      message: `'minReplicasToWrite' must be at most ${servers - 2} with ${servers} servers, got ${replicas}${isChosen ? '' : ` from the ${settings.profile.values.name} profile`}. Use at least ${replicas + 2} servers, or set '${isChosen ? allowed : `writeSafety: { ${allowed} }`}'. Otherwise, the loss of one server stops all writes.`,
+      message: `'minReplicasToWrite' must be at most ${servers - 2} with ${servers} servers, got ${replicas}${isChosen ? '' : ` from the ${settings.profile.values.name} profile`}. Use at least ${replicas + 2} servers${alternative}. Otherwise, the loss of one server stops all writes.`,
     };
   }
   if (replicas === 0 && props.writeSafety?.maxLag !== undefined) {

@@ -1,7 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { Topology } from '../../../../src/constructs/topology/settings.js';
-import { Auth, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
+import { Auth, Profile, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { EVERY_PROP, TOPOLOGIES } from '../topologies.js';
 import { BACKUP } from './refusals/backup.js';
 import { ENGINE } from './refusals/engine.js';
@@ -59,6 +59,14 @@ test.each(Object.values(REFUSALS).flat())(
     expect(violation?.path).toEqual(path);
   },
 );
+
+test.each([
+  ['strict', Profile.STRICT],
+  ['durable', Profile.DURABLE],
+])('does not advise a replica minimum that the %s profile rejects', (_name, profile) => {
+  const messages = checkTopology({ name: 'cache', profile, servers: 2 }).map(({ message }) => message);
+  expect(messages).toContainEqual(expect.stringContaining('Use at least 3 servers. Otherwise, the loss'));
+});
 
 test.each(Object.entries(TOPOLOGIES))('accepts %s', (_title, props) => {
   expect(checkTopology({ name: 'cache', ...props })).toEqual([]);
