@@ -38,7 +38,7 @@ beforeAll(async () => {
   deployment = await Deployment.create(rendered(PRODUCTION), 'backup');
   await startStore(deployment.kubectl);
   store = rcloneConfig(deployment.kubectl);
-  shell = new Shell(deployment.kubectl.namespace, { 'cache.yaml': PRODUCTION, 'rclone.conf': store });
+  shell = new Shell(deployment.kubectl.namespace, { 'charts/cache.yaml': PRODUCTION, 'rclone.conf': store });
 });
 
 afterAll(() => deployment?.delete());
@@ -96,7 +96,7 @@ async function recreateLastPod(nodeSelector: Record<string, string> | null): Pro
 it('backups are set up as documented', () =>
   withDiagnostics([deployment], async () => {
     await shell.must(CREATE_SECRET);
-    await shell.must(example('docs/backups.md', 'synth cache.yaml'));
+    await shell.must(example('docs/backups.md', 'synth charts/cache.yaml'));
     await Promise.all([deployment.ready(120), deployment.client.start()]);
     await deployment.hurryKubelets();
     await write('backed-up');
@@ -220,7 +220,7 @@ it('a second topology restores a point in time with the same password', long, ()
     await application('SET later value');
     await sleep(8000);
     await shell.must(example('docs/backups.md', '-o cache-restored', { [EXAMPLE.time]: time }));
-    await shell.must(example('docs/backups.md', 'synth cache-restored.yaml'));
+    await shell.must(example('docs/backups.md', 'synth charts/cache-restored.yaml'));
     await shell.must(example('docs/backups.md', 'topology=cache-restored'));
     const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
     expect(there.trim()).toBe('3000\n0');
