@@ -1,4 +1,4 @@
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { check } from '../../support/load/checker.js';
 import type { FaultWindow } from '../../support/load/outages.js';
 import { withDiagnostics } from './support/diagnostics.js';
@@ -43,17 +43,9 @@ const RATE: LoadProps = hasTime ? { writers: 6, pause: 1 } : { rate: 50 };
 /** How long the load runs before and after each cutover. */
 const WRITING_MS = hasTime ? 20_000 : 1000;
 
-const running = new Map<string, SourceChart>();
-
-// Start the charts in parallel, because they mostly wait. With 2 GB in each of six servers, each test starts its own.
-beforeAll(async () => {
-  if (hasTime) return;
-  await Promise.all(CHARTS.map(async (chart) => running.set(chart.name, await SourceChart.start(chart))));
-});
-
 it.each(CHARTS)('migrates from the $name chart and rolls back while applications write', async (chart) => {
   const { name, service, load: props } = chart;
-  const { topology, client, cutover } = running.get(name) ?? (await SourceChart.start(chart));
+  const { topology, client, cutover } = await SourceChart.start(chart);
   onTestFinished(() => topology.delete());
   await withDiagnostics([topology], async () => {
     const load = await Load.start(client, name, { ...RATE, wait: 0, ...props });

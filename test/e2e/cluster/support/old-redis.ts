@@ -53,6 +53,8 @@ export function plainRedis(
               command: ['sh', '-c', start],
               env: [{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: secret } }],
               readinessProbe: { tcpSocket: { port: 6379 }, periodSeconds: 1 },
+              // Without a request, a busy node stalls the server, which a cutover counts as its pause.
+              resources: { requests: { cpu: '100m' } },
               securityContext: SECURE,
             },
           ],
