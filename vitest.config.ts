@@ -117,7 +117,9 @@ function localSuite(...tiers: Tier[]): TestUserConfig {
   const exclude = filesOutside(...tiers);
   const prefix = tiers.includes('quick') ? '' : `${tiers[0]}-`;
   const common: ProjectOptions = {
-    testTimeout: 60_000,
+    // This only stops a test that hangs, because each wait has its own deadline. The longest quick test took 98 s on a
+    // slow machine with two cores, and other load can double that.
+    testTimeout: 240_000,
     hookTimeout: 60_000,
     exclude,
     tags: TIERS.map((name) => ({ name })),

@@ -65,10 +65,15 @@ it('no invariant is violated with node loss detection', { tags: 'long' }, async 
   expect(output).toMatch(/ pause-node \d+, .* 0 violations\n$/);
 });
 
-it('no invariant is violated while a topology receives data and is promoted', { tags: 'slow' }, async () => {
-  const schedules = Math.ceil(300 * TIMES);
-  const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'many', '--receive');
-  expect(output).toMatch(new RegExp(`^${schedules} schedules, .* 0 violations\n$`));
+const RECEIVING_SCHEDULES = Math.ceil(300 * TIMES);
+
+// One of these schedules can take several CPU seconds, because an agent polls every 3 ms while an order is pending.
+it('no invariant is violated while a topology receives data and is promoted', {
+  tags: 'slow',
+  timeout: RECEIVING_SCHEDULES * 10_000,
+}, async () => {
+  const { output } = await simulate('--seeds', `${RECEIVING_SCHEDULES}`, '--severity', 'many', '--receive');
+  expect(output).toMatch(new RegExp(`^${RECEIVING_SCHEDULES} schedules, .* 0 violations\n$`));
 });
 
 it('no invariant is violated while a hostile client forges hello messages and announces false replicas', {

@@ -12,7 +12,7 @@ import { realStore } from './store.js';
 
 test.skipIf(!hasRclone)(
   'every second can be restored across an archiver restart, a failover and a bucket outage (rclone)',
-  { tags: 'quick', timeout: 90_000 },
+  { tags: 'quick' },
   async () => {
     const { real, store } = await realStore();
     const [old, heir, replica] = (await servers(2)) as [PlainServer, PlainServer, PlainServer];

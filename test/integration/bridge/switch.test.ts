@@ -33,10 +33,7 @@ async function switchAndBack(east: Site, west: Site): Promise<void> {
   expect((await east.status()).site?.record).toMatchObject({ role: 'active', term: 3 });
 }
 
-it('a planned switch and the switch back lose no write and need no full sync', {
-  tags: 'quick',
-  timeout: 180_000,
-}, async () => {
+it('a planned switch and the switch back lose no write and need no full sync', { tags: 'quick' }, async () => {
   const [east, west] = await startSites();
   await switchAndBack(east, west);
 });

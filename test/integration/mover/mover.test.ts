@@ -20,7 +20,6 @@ import {
 
 test('a cutover, a rollback and a second cutover lose nothing, and restore only the removed permissions', {
   tags: 'quick',
-  timeout: 120_000,
 }, async () => {
   const [source, rehearsal] = await Promise.all([server(), receivingTopology({ profile: Profile.STRICT })]);
   const target = podOf(rehearsal);

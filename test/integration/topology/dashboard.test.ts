@@ -18,7 +18,7 @@ const PROPS: RedisSentinelProps = {
 
 it.runIf(PROMETHEUS)(
   'without an exporter, the first row shows the present through a switchover, a failover and full memory',
-  { tags: 'quick', timeout: 240_000 },
+  { tags: 'quick' },
   async () => {
     const { rehearsal, master: first } = await healthyRehearsal(PROPS);
     const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(PROPS) as PlainObject[]);

@@ -42,7 +42,6 @@ it('passes its verification, and reports every executed write as done in a switc
 
 it('loses no acknowledged write in a pause, a crash, and a full outage that destroys a volume', {
   tags: 'quick',
-  timeout: 180_000,
 }, async () => {
   const { rehearsal, master: paused } = await healthyRehearsal(DURABLE);
   const writer = rehearsal.writer({ perSecond: 100 });

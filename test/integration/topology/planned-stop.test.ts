@@ -7,10 +7,7 @@ import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
-it('moves the master at most twice in a rolling restart, and loses nothing', {
-  tags: 'quick',
-  timeout: 120_000,
-}, async () => {
+it('moves the master at most twice in a rolling restart, and loses nothing', { tags: 'quick' }, async () => {
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);

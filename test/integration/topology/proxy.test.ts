@@ -116,10 +116,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     await plain.stop();
   });
 
-  it("is rerouted after a failover even if the old master's agent was already down", {
-    tags: 'quick',
-    timeout: 120_000,
-  }, async () => {
+  it("is rerouted after a failover even if the old master's agent was already down", { tags: 'quick' }, async () => {
     const { rehearsal, master, proxy, client } = await proxied();
     // The client's own timeout is too long to help.
     const plain = client({ patienceMs: 120_000 });

@@ -9,7 +9,7 @@ import { forget, refusedIn } from './support/users-guarantees.js';
 
 it.skipIf(!hasOpenssl())(
   "with TLS, the users' permissions suffice for a failover, a switchover, a certificate renewal and a drill",
-  { tags: 'quick', timeout: 120_000 },
+  { tags: 'quick' },
   async () => {
     const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await fastRenewalAgent() });
     await forget(rehearsal);

@@ -10,7 +10,7 @@ const found = hasEngine('valkey');
 
 it.skipIf(!found)(
   'starts, survives a kill and a planned stop, and verifies, on a real valkey-server',
-  { tags: 'quick', timeout: 120_000 },
+  { tags: 'quick' },
   async () => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.STRICT });
     const writer = rehearsal.writer({ confirm: true });
