@@ -222,9 +222,10 @@ test.each(['[', '{a: ', '- ', '? '])('rejects 15,000 nested %j without crashing'
 });
 
 test('rejects 10,000 undefined aliases quickly', () => {
-  const start = Date.now();
+  // Unlike the elapsed time, the CPU time does not include waiting for a busy machine.
+  const start = process.cpuUsage();
   expect(faults(`labels: [${'*a,'.repeat(10_000)}]`).length).toBeGreaterThan(0);
-  expect(Date.now() - start).toBeLessThan(5000);
+  expect(process.cpuUsage(start).user / 1000).toBeLessThan(5000);
 });
 
 test.each([
