@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-3b76c869
-      ConfigMap/application-agent-809cf88b
-      ConfigMap/application-agent-7d12effd
+      ConfigMap/application-agent-bc826840
+      ConfigMap/application-agent-6491d28e
+      ConfigMap/application-agent-7de24ddb
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-3b76c869
+                  name: application-agent-bc826840
               - configMap:
-                  name: application-agent-809cf88b
+                  name: application-agent-6491d28e
               - configMap:
-                  name: application-agent-7d12effd
+                  name: application-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288

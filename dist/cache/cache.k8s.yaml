@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-3b76c869
-      ConfigMap/cache-agent-809cf88b
-      ConfigMap/cache-agent-7d12effd
+      ConfigMap/cache-agent-bc826840
+      ConfigMap/cache-agent-6491d28e
+      ConfigMap/cache-agent-7de24ddb
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-0d8a51eb
       ConfigMap/cache-verify-5b12bbbb
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-96ebcbb2
+      Job.batch/cache-verify-d27fd247
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-3b76c869
+                  name: cache-agent-bc826840
               - configMap:
-                  name: cache-agent-809cf88b
+                  name: cache-agent-6491d28e
               - configMap:
-                  name: cache-agent-7d12effd
+                  name: cache-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-96ebcbb2
+  name: cache-verify-d27fd247
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-d2d0158f
+        redis-sentinel.cdk8s.io/verifies: cache-ae1257a0
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -600,15 +600,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-3b76c869
-      ConfigMap/company-agent-809cf88b
-      ConfigMap/company-agent-7d12effd
+      ConfigMap/company-agent-bc826840
+      ConfigMap/company-agent-6491d28e
+      ConfigMap/company-agent-7de24ddb
       ConfigMap/company-auth-9cb7c8d8
       ConfigMap/company-config-a9c18c6c
       ConfigMap/company-verify-0d8a51eb
       ConfigMap/company-verify-5b12bbbb
       Job.batch/company-auth-ad1aee4a
-      Job.batch/company-verify-050ba88a
+      Job.batch/company-verify-e49d37a7
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1009,11 +1009,11 @@ spec:
               - configMap:
                   name: company-config-a9c18c6c
               - configMap:
-                  name: company-agent-3b76c869
+                  name: company-agent-bc826840
               - configMap:
-                  name: company-agent-809cf88b
+                  name: company-agent-6491d28e
               - configMap:
-                  name: company-agent-7d12effd
+                  name: company-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-050ba88a
+  name: company-verify-e49d37a7
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1303,7 +1303,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-b4bc7822
+        redis-sentinel.cdk8s.io/verifies: company-5c28c777
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

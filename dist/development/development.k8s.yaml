@@ -468,13 +468,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-3b76c869
-      ConfigMap/development-agent-809cf88b
-      ConfigMap/development-agent-7d12effd
+      ConfigMap/development-agent-bc826840
+      ConfigMap/development-agent-6491d28e
+      ConfigMap/development-agent-7de24ddb
       ConfigMap/development-config-9372655c
       ConfigMap/development-verify-0d8a51eb
       ConfigMap/development-verify-5b12bbbb
-      Job.batch/development-verify-d90ea970
+      Job.batch/development-verify-37035b1d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: development-config-9372655c
               - configMap:
-                  name: development-agent-3b76c869
+                  name: development-agent-bc826840
               - configMap:
-                  name: development-agent-809cf88b
+                  name: development-agent-6491d28e
               - configMap:
-                  name: development-agent-7d12effd
+                  name: development-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-d90ea970
+  name: development-verify-37035b1d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1107,7 +1107,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-26248ce2
+        redis-sentinel.cdk8s.io/verifies: development-5a2a51c1
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

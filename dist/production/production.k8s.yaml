@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-3b76c869
-      ConfigMap/production-agent-809cf88b
-      ConfigMap/production-agent-7d12effd
+      ConfigMap/production-agent-bc826840
+      ConfigMap/production-agent-6491d28e
+      ConfigMap/production-agent-7de24ddb
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-0d8a51eb
       ConfigMap/production-verify-5b12bbbb
-      Job.batch/production-verify-266db263
+      Job.batch/production-verify-f5f30de5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-3b76c869
+                  name: production-agent-bc826840
               - configMap:
-                  name: production-agent-809cf88b
+                  name: production-agent-6491d28e
               - configMap:
-                  name: production-agent-7d12effd
+                  name: production-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-266db263
+  name: production-verify-f5f30de5
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-9fc6279f
+        redis-sentinel.cdk8s.io/verifies: production-1b17ba54
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

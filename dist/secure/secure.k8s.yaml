@@ -518,13 +518,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-3b76c869
-      ConfigMap/secure-agent-809cf88b
-      ConfigMap/secure-agent-7d12effd
+      ConfigMap/secure-agent-bc826840
+      ConfigMap/secure-agent-6491d28e
+      ConfigMap/secure-agent-7de24ddb
       ConfigMap/secure-config-14e78fca
       ConfigMap/secure-verify-0d8a51eb
       ConfigMap/secure-verify-5b12bbbb
-      Job.batch/secure-verify-75fab4ae
+      Job.batch/secure-verify-dd21e822
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -978,11 +978,11 @@ spec:
               - configMap:
                   name: secure-config-14e78fca
               - configMap:
-                  name: secure-agent-3b76c869
+                  name: secure-agent-bc826840
               - configMap:
-                  name: secure-agent-809cf88b
+                  name: secure-agent-6491d28e
               - configMap:
-                  name: secure-agent-7d12effd
+                  name: secure-agent-7de24ddb
         - name: auth
           secret:
             defaultMode: 288
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-75fab4ae
+  name: secure-verify-dd21e822
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1279,7 +1279,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-ddcf96b5
+        redis-sentinel.cdk8s.io/verifies: secure-dd22bb02
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -238,7 +238,7 @@ export class Checks {
   }
 
   /**
-   * Called when an agent restarts its Sentinel to load a new certificate or clear stale votes. Records a violation if
+   * Called when an agent restarts its Sentinel to load a new certificate. Records a violation if
    * the previously restarted Sentinel is still down.
    */
   restarts(sentinel: Sentinel): void {

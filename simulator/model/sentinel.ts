@@ -248,6 +248,14 @@ export class Sentinel extends SentinelState {
     for (const instance of [this.master, ...this.replicas, ...this.others]) instance.disconnect();
   }
 
+  /** Replaces the entry of each Sentinel that reports the master as down, as a hello message with a new ID does. */
+  replaceVoters(): void {
+    this.others = this.others.map((other) =>
+      other.reportsDown ? new Instance(this, other.target, 'sentinel') : other,
+    );
+    this.flush();
+  }
+
   /** Closes any connection that is blocked because the given server has paused writes. */
   freedFrom(server: SimulatedServer): void {
     for (const instance of [this.master, ...this.replicas]) instance.freedFrom(server);

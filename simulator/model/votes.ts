@@ -10,4 +10,9 @@ export class SimulatedVotes extends StepHost implements StaleVotesHost {
     const read = () => ({ seesMasterUp: isStable(sentinel), others: flagsOfOthers(sentinel) });
     this.ownSentinel.query(read, (seen) => done(seen ?? { seesMasterUp: false, others: [] }));
   }
+
+  clearVotes(): void {
+    const sentinel = this.agent.pod.sentinel as Sentinel;
+    this.ownSentinel.command(() => sentinel.replaceVoters());
+  }
 }

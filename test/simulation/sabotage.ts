@@ -213,7 +213,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     breaks: ['two Sentinels were restarted at once'],
   },
   {
-    name: 'the restart of a Sentinel with stale votes',
+    name: 'the clearing of stale votes',
     differences: {
       steps: { staleVotes: (observed, memory) => ({ ...decideStaleVotes(observed, memory), orders: [] }) },
     },

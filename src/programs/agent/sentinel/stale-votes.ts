@@ -4,8 +4,11 @@ import type { AgentContext } from '../agent-context.js';
 import type { SocketTransport } from '../engine/transport.js';
 import { StaleVotesDriver } from './drive/stale-votes.js';
 
+/** A run ID that no Sentinel has. */
+const PLACEHOLDER_ID = '0'.repeat(40);
+
 /**
- * Restarts the local Sentinel if it keeps counting other Sentinels' outdated reports that the master is down, or
+ * Repairs the local Sentinel if it keeps counting other Sentinels' outdated reports that the master is down, or
  * lists a foreign replica that has left.
  * `StaleVotesDriver` makes the decision, and this function connects that driver to the real Sentinel.
  */
@@ -20,6 +23,7 @@ export function watchStaleVotes(
     plan,
     log,
     killSentinel,
+    clearVotes: () => void clearVotes(context, transport),
     now: () => clock.now(),
     get sentinelRuns() {
       return isSentinelRunning();
@@ -35,6 +39,22 @@ export function watchStaleVotes(
       done({ seesMasterUp, hasStaleReplica, others: sentinelPeers(others).map(({ flags }) => flags) });
     },
   });
+}
+
+/**
+ * Makes the local Sentinel forget the votes of its peers, but not the peers, so that its majority stays the same.
+ *
+ * A Sentinel replaces its entry for a peer when a hello message has a new run ID for that address. The second message
+ * restores the real ID, as the peer's own next message would. Epoch 0 makes the Sentinel ignore the master in both.
+ */
+async function clearVotes({ plan, settings }: AgentContext, { sentinels }: SocketTransport): Promise<void> {
+  const { masterName, redisPort } = settings;
+  const link = sentinels.link(plan.nearest);
+  const peers = sentinelPeers((await link?.replyTo(['SENTINEL', 'SENTINELS', masterName])) ?? null);
+  for (const { id, host, port } of peers.filter(({ flags }) => flags.includes('master_down'))) {
+    const hellos = [PLACEHOLDER_ID, id].map((runId) => [host, port, runId, 0, masterName, plan.me, redisPort, 0]);
+    await link?.runAll(hellos.map((fields) => ['PUBLISH', '__sentinel__:hello', fields.join(',')]));
+  }
 }
 
 /** Whether the local Sentinel lists a replica that is down, is not a member, and is not connected to the master. */

@@ -19,12 +19,14 @@ export interface StaleVotesMemory {
    * The time since which the local Sentinel has had a stale vote: another Sentinel's report that the master is down
    * (the `master_down` flag), although the master is up.
    */
-  readonly since?: number;
+  readonly staleVoteSince?: number;
+  /** The time since which the local Sentinel has listed a stale replica while all other Sentinels were healthy. */
+  readonly staleReplicaSince?: number;
   readonly killedAt?: number;
 }
 
-/** Sends SIGKILL to the local Sentinel, so that it forgets outdated reports that the master is down. */
-export type StaleVotesOrder = { readonly do: 'end-sentinel' };
+/** Makes the local Sentinel forget its stale votes, or sends SIGKILL to it so that it forgets a stale replica. */
+export type StaleVotesOrder = { readonly do: 'clear-votes' | 'end-sentinel' };
 
 export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 
@@ -33,11 +35,10 @@ export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
  * down.
  */
 export const STALE_VOTES_POLL_MS = 10_000;
-/**
- * How long the local Sentinel may keep a stale vote before the agent restarts it. A stale vote is another Sentinel's
- * outdated report that the master is down. Redis discards such votes after 5 s.
- */
-const STALE_VOTE_TIMEOUT_MS = 30_000;
+/** How long a correct Sentinel keeps another Sentinel's report that the master is down. */
+const VOTE_LIFETIME_MS = 5000;
+/** How long the first Sentinel may list a foreign replica that has left, before its agent restarts it. */
+const STALE_REPLICA_TIMEOUT_MS = 30_000;
 /**
  * Each pod waits this much longer than the previous one before it restarts its Sentinel, so Sentinels restart one at a
  * time.
@@ -50,45 +51,62 @@ const RESTART_STAGGER_MS = 30_000;
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 /**
- * Restarts a Sentinel that still counts stale `master_down` votes. A Sentinel that considers the master down asks the
- * others and records which agree. Redis and Valkey 8 discard those votes after 5 s, but Valkey 9.1.2 keeps them forever
- * after a failover. If such a Sentinel later loses contact with the master, the old votes give it a quorum. It then
- * replaces a master that all other Sentinels can still reach.
+ * Clears stale `master_down` votes. A Sentinel that considers the master down asks the others and records which agree.
+ * Redis and Valkey 8 discard those votes after 5 s, but Valkey 9.1 keeps them forever after a failover. If such a
+ * Sentinel later loses contact with the master, the old votes give it a quorum. It then replaces a master that all other
+ * Sentinels can still reach. Clearing the votes needs no restart, so it is safe while another Sentinel is down.
  *
  * A Sentinel also never forgets a replica, such as a copy tool that has left. SENTINEL RESET would make it forget the
- * other Sentinels too, so the agent restarts it in the same way.
+ * other Sentinels too, so the agent restarts it.
  *
  * The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|
- * | The local Sentinel was restarted in the last 60 s | None |
- * | It does not reply, considers the master down, or runs a failover | None |
- * | It lists no other Sentinel with `master_down`, and no foreign replica that has left | None |
+ * | The local Sentinel does not reply, considers the master down, or runs a failover | None |
+ * | It has listed another Sentinel with `master_down` for more than 5 s | Clear the votes |
+ * | It was restarted in the last 60 s, or lists no foreign replica that has left | None |
  * | Another Sentinel is not healthy | Wait |
- * | The stale vote or replica has lasted 30 s, plus 30 s per ordinal | Restart the local Sentinel |
+ * | It has listed that replica for 30 s, plus 30 s per ordinal | Restart the local Sentinel |
  */
 export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
-  const { now, ordinal, seesMasterUp, others } = observed;
-  const { killedAt } = memory;
-  const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, killedAt }, orders: [], why });
-  if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS)
-    return idle('the local Sentinel is restarting');
-  if (!seesMasterUp) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
-  const hasStaleVote = others.some((flags) => flags.includes('master_down'));
-  if (!hasStaleVote && !observed.hasStaleReplica) return idle('the local Sentinel has no stale master_down vote');
-  const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
-  if (!areHealthy) return idle('waiting for the other Sentinels to be up');
-  const since = memory.since ?? now;
-  if (now - since < STALE_VOTE_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS)
-    return idle(
-      `the local Sentinel has a stale ${hasStaleVote ? 'master_down vote' : 'replica'}, and restarts soon to clear it`,
-      since,
-    );
+  const { now, seesMasterUp, others } = observed;
+  const { killedAt, staleVoteSince = now } = memory;
+  if (!seesMasterUp) {
+    return idle({ killedAt }, 'the local Sentinel does not reply, considers the master down, or is in a failover');
+  }
+  if (!others.some((flags) => flags.includes('master_down'))) return decideStaleReplica(observed, memory);
+  if (now - staleVoteSince <= VOTE_LIFETIME_MS) {
+    return idle({ killedAt, staleVoteSince }, 'waiting for a stale master_down vote to expire');
+  }
+  return {
+    memory: { killedAt },
+    orders: [{ do: 'clear-votes' }],
+    log: [event('sentinel-reconnects', { reason: 'stale-votes' })],
+    why: 'clearing stale master_down votes',
+  };
+}
+
+function decideStaleReplica(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
+  const { now, ordinal, others, hasStaleReplica } = observed;
+  const { killedAt, staleReplicaSince = now } = memory;
+  if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS) {
+    return idle({ killedAt }, 'the local Sentinel is restarting');
+  }
+  if (!hasStaleReplica) return idle({}, 'the local Sentinel has no stale master_down vote');
+  const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel'));
+  if (!areHealthy) return idle({}, 'waiting for the other Sentinels to be up');
+  if (now - staleReplicaSince < STALE_REPLICA_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS) {
+    return idle({ staleReplicaSince }, 'the local Sentinel has a stale replica, and restarts soon to clear it');
+  }
   return {
     memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],
-    log: [event('sentinel-killed', { reason: hasStaleVote ? 'stale-votes' : 'stale-replica' })],
+    log: [event('sentinel-killed', { reason: 'stale-replica' })],
     why: 'the local Sentinel is restarting',
   };
+}
+
+function idle(memory: StaleVotesMemory, why: string): StaleVotesStep {
+  return { memory, orders: [], why };
 }

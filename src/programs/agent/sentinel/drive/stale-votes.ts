@@ -9,7 +9,7 @@ import {
 } from '../decide/stale-votes.js';
 
 /**
- * The environment that `StaleVotesDriver` uses to query and restart the local Sentinel: a real pod or the simulator.
+ * The environment that `StaleVotesDriver` uses to query and repair the local Sentinel: a real pod or the simulator.
  */
 export interface StaleVotesHost {
   readonly plan: Pick<PodConfig, 'sentinels' | 'nearest'>;
@@ -18,13 +18,15 @@ export interface StaleVotesHost {
   now(): number;
   /** Polls the local Sentinel about the master and the other Sentinels. Without a reply, `seesMasterUp` is false. */
   askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others' | 'hasStaleReplica'>) => void): void;
+  /** Makes the local Sentinel replace its entry for each Sentinel that has the `master_down` flag. */
+  clearVotes(): void;
   killSentinel(): void;
   log(event: AgentEvent): void;
 }
 
 /**
  * Periodically checks the local Sentinel for stale votes: reports from other Sentinels that the master is down,
- * although it is up. Restarts the local Sentinel if it keeps counting such votes.
+ * although it is up. Clears such votes if they do not expire.
  */
 export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */
@@ -56,7 +58,10 @@ export class StaleVotesDriver {
       this.memory = memory;
       this.why = why;
       for (const event of log) host.log(event);
-      for (const order of orders) if (order.do === 'end-sentinel') host.killSentinel();
+      for (const order of orders) {
+        if (order.do === 'clear-votes') host.clearVotes();
+        else host.killSentinel();
+      }
     });
   }
 }

@@ -11,62 +11,72 @@ const UP = ['sentinel'];
 const COUNTED = ['sentinel', 'master_down'];
 const DOWN = ['s_down', 'sentinel', 'disconnected'];
 
-type Look = Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>;
+const EVENTS = {
+  'clear-votes': 'sentinel-reconnects reason=stale-votes',
+  'end-sentinel': 'sentinel-killed reason=stale-replica',
+};
 
-/** Runs the decision once for each observation, and returns the indexes at which it kills the Sentinel at `ordinal`. */
-function ended(ordinal: number, looks: readonly Look[]): number[] {
+type Poll = Omit<StaleVotesObservation, 'now' | 'ordinal'>;
+
+/** Runs the decision once for each poll, and returns the indexes at which it gives `order`. Fails on any other order. */
+function pollsWith(order: keyof typeof EVENTS, ordinal: number, polls: readonly Poll[]): number[] {
   let memory: StaleVotesMemory = {};
-  return looks.flatMap((look, count) => {
-    const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_POLL_MS, ordinal, ...look }, memory);
+  return polls.flatMap((poll, count) => {
+    const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_POLL_MS, ordinal, ...poll }, memory);
     memory = step.memory;
     if (step.orders.length === 0) {
       expect(step.log).toBeUndefined();
       return [];
     }
-    expect(step.orders).toEqual([{ do: 'end-sentinel' }]);
-    expect(step.log?.map(formatEvent)).toEqual(['sentinel-killed reason=stale-votes']);
+    expect(step.orders).toEqual([{ do: order }]);
+    expect(step.log?.map(formatEvent)).toEqual([EVENTS[order]]);
     return [count];
   });
 }
 
-const looks = (look: Look, times: number) => Array<Look>(times).fill(look);
-const calm = { seesMasterUp: true, others: [COUNTED, UP] };
+const repeat = (poll: Poll, times: number) => Array<Poll>(times).fill(poll);
+const healthy = { seesMasterUp: true, others: [UP, UP] };
+const staleVote = { ...healthy, others: [COUNTED, UP] };
+const staleReplica = { ...healthy, hasStaleReplica: true };
 
-describe('stale master_down votes in a Sentinel', () => {
-  it.each<[string, number, Look, number[]]>([
-    ['cause no restart if there are none', 0, { seesMasterUp: true, others: [UP, UP] }, []],
-    ['cause a restart of the first Sentinel after 30 s', 0, calm, [3]],
-    ['cause a restart of the second Sentinel 30 s later', 1, calm, [6]],
-    ['cause a restart of the third Sentinel 60 s later', 2, calm, [9]],
-    ['cause no restart while another Sentinel is down', 0, { seesMasterUp: true, others: [COUNTED, DOWN] }, []],
-    ['cause no restart if the voter is down', 0, { seesMasterUp: true, others: [[...COUNTED, 's_down'], UP] }, []],
-    [
-      'cause no restart if the Sentinel marks the master down itself or runs a failover',
-      0,
-      { ...calm, seesMasterUp: false },
-      [],
-    ],
-  ])('%s', (_, ordinal, look, at) => {
-    expect(ended(ordinal, looks(look, 10)).slice(0, 1)).toEqual(at);
+describe('stale master_down votes', () => {
+  it.each<[string, number, Poll]>([
+    ['in the first Sentinel', 0, staleVote],
+    ['in the last Sentinel', 2, staleVote],
+    ['while another Sentinel is down', 0, { ...healthy, others: [COUNTED, DOWN] }],
+    ['if the voter is down', 0, { ...healthy, others: [[...COUNTED, 's_down'], UP] }],
+  ])('are cleared at the second poll %s', (_, ordinal, poll) => {
+    expect(pollsWith('clear-votes', ordinal, [poll, poll, healthy, healthy])).toEqual([1]);
   });
 
-  it('are timed again after the master was down, because Redis then clears them itself', () => {
-    const all = [
-      ...looks(calm, 3),
-      { ...calm, seesMasterUp: false },
-      ...looks(calm, 3),
-      { seesMasterUp: true, others: [UP, UP] },
-    ];
-    expect(ended(0, all)).toEqual([]);
+  it('are cleared again if they remain', () => {
+    expect(pollsWith('clear-votes', 0, repeat(staleVote, 4))).toEqual([1, 3]);
   });
 
-  it('cause only one restart while the container starts', () => {
-    expect(ended(0, looks(calm, 12))).toEqual([3]);
+  it.each<[string, Poll[]]>([
+    ['they expire', [staleVote, healthy, staleVote, healthy]],
+    ['the Sentinel considers the master down', repeat({ ...staleVote, seesMasterUp: false }, 10)],
+    ['the master was down between two polls', [staleVote, { ...staleVote, seesMasterUp: false }, staleVote]],
+  ])('are not cleared if %s', (_, polls) => {
+    expect(pollsWith('clear-votes', 0, polls)).toEqual([]);
   });
 });
 
-it('two Sentinels are never down at once, and eventually none has stale votes', () => {
-  const counting = [true, true, true];
+describe('a foreign replica that has left', () => {
+  it.each<[string, number, Poll, number[]]>([
+    ['causes one restart of the first Sentinel after 30 s', 0, staleReplica, [3]],
+    ['causes one restart of the second Sentinel 30 s later', 1, staleReplica, [6]],
+    ['causes one restart of the third Sentinel 60 s later', 2, staleReplica, [9]],
+    ['causes no restart while another Sentinel is down', 0, { ...staleReplica, others: [UP, DOWN] }, []],
+    ['causes no restart while the master is down', 0, { ...staleReplica, seesMasterUp: false }, []],
+    ['causes no restart if the Sentinel does not list it', 0, healthy, []],
+  ])('%s', (_, ordinal, poll, at) => {
+    expect(pollsWith('end-sentinel', ordinal, repeat(poll, 12))).toEqual(at);
+  });
+});
+
+it('two Sentinels are never down at once, and eventually none lists a stale replica', () => {
+  const listing = [true, true, true];
   const backAt = [0, 0, 0];
   const memories: StaleVotesMemory[] = [{}, {}, {}];
   let max = 0;
@@ -75,18 +85,16 @@ it('two Sentinels are never down at once, and eventually none has stale votes', 
       if ((now + ordinal * 3000) % STALE_VOTES_POLL_MS !== 0) continue;
       const others = [0, 1, 2]
         .filter((other) => other !== ordinal)
-        .map((other) => {
-          if (now < (backAt[other] as number)) return DOWN;
-          return counting[ordinal] ? COUNTED : UP;
-        });
-      const step = decideStaleVotes({ now, ordinal, seesMasterUp: now >= (backAt[ordinal] as number), others }, memory);
+        .map((other) => (now < (backAt[other] as number) ? DOWN : UP));
+      const seesMasterUp = now >= (backAt[ordinal] as number);
+      const step = decideStaleVotes({ now, ordinal, seesMasterUp, others, hasStaleReplica: listing[ordinal] }, memory);
       memories[ordinal] = step.memory;
       if (step.orders.length === 0) continue;
-      counting[ordinal] = false;
+      listing[ordinal] = false;
       backAt[ordinal] = now + 12_000;
     }
     max = Math.max(max, backAt.filter((at) => now < at).length);
   }
-  expect(counting).toEqual([false, false, false]);
+  expect(listing).toEqual([false, false, false]);
   expect(max).toBe(1);
 });
