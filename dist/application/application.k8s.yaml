@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-bc826840
-      ConfigMap/application-agent-6491d28e
-      ConfigMap/application-agent-7de24ddb
+      ConfigMap/application-agent-687cc7ec
+      ConfigMap/application-agent-c6a9df77
+      ConfigMap/application-agent-dfcf1afc
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-bc826840
+                  name: application-agent-687cc7ec
               - configMap:
-                  name: application-agent-6491d28e
+                  name: application-agent-c6a9df77
               - configMap:
-                  name: application-agent-7de24ddb
+                  name: application-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288

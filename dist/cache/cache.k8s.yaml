@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-bc826840
-      ConfigMap/cache-agent-6491d28e
-      ConfigMap/cache-agent-7de24ddb
+      ConfigMap/cache-agent-687cc7ec
+      ConfigMap/cache-agent-c6a9df77
+      ConfigMap/cache-agent-dfcf1afc
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-0d8a51eb
       ConfigMap/cache-verify-5b12bbbb
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-d27fd247
+      Job.batch/cache-verify-e9f12ebb
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-bc826840
+                  name: cache-agent-687cc7ec
               - configMap:
-                  name: cache-agent-6491d28e
+                  name: cache-agent-c6a9df77
               - configMap:
-                  name: cache-agent-7de24ddb
+                  name: cache-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-d27fd247
+  name: cache-verify-e9f12ebb
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-ae1257a0
+        redis-sentinel.cdk8s.io/verifies: cache-ba11cc67
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -468,13 +468,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-bc826840
-      ConfigMap/development-agent-6491d28e
-      ConfigMap/development-agent-7de24ddb
+      ConfigMap/development-agent-687cc7ec
+      ConfigMap/development-agent-c6a9df77
+      ConfigMap/development-agent-dfcf1afc
       ConfigMap/development-config-9372655c
       ConfigMap/development-verify-0d8a51eb
       ConfigMap/development-verify-5b12bbbb
-      Job.batch/development-verify-37035b1d
+      Job.batch/development-verify-680f54cb
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: development-config-9372655c
               - configMap:
-                  name: development-agent-bc826840
+                  name: development-agent-687cc7ec
               - configMap:
-                  name: development-agent-6491d28e
+                  name: development-agent-c6a9df77
               - configMap:
-                  name: development-agent-7de24ddb
+                  name: development-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-37035b1d
+  name: development-verify-680f54cb
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1107,7 +1107,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-5a2a51c1
+        redis-sentinel.cdk8s.io/verifies: development-a180363a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-bc826840
-      ConfigMap/production-agent-6491d28e
-      ConfigMap/production-agent-7de24ddb
+      ConfigMap/production-agent-687cc7ec
+      ConfigMap/production-agent-c6a9df77
+      ConfigMap/production-agent-dfcf1afc
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-0d8a51eb
       ConfigMap/production-verify-5b12bbbb
-      Job.batch/production-verify-f5f30de5
+      Job.batch/production-verify-38ecf5ef
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-bc826840
+                  name: production-agent-687cc7ec
               - configMap:
-                  name: production-agent-6491d28e
+                  name: production-agent-c6a9df77
               - configMap:
-                  name: production-agent-7de24ddb
+                  name: production-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-f5f30de5
+  name: production-verify-38ecf5ef
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-1b17ba54
+        redis-sentinel.cdk8s.io/verifies: production-9e150f16
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

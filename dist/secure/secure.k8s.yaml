@@ -518,13 +518,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-bc826840
-      ConfigMap/secure-agent-6491d28e
-      ConfigMap/secure-agent-7de24ddb
+      ConfigMap/secure-agent-687cc7ec
+      ConfigMap/secure-agent-c6a9df77
+      ConfigMap/secure-agent-dfcf1afc
       ConfigMap/secure-config-14e78fca
       ConfigMap/secure-verify-0d8a51eb
       ConfigMap/secure-verify-5b12bbbb
-      Job.batch/secure-verify-dd21e822
+      Job.batch/secure-verify-ebccead6
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -978,11 +978,11 @@ spec:
               - configMap:
                   name: secure-config-14e78fca
               - configMap:
-                  name: secure-agent-bc826840
+                  name: secure-agent-687cc7ec
               - configMap:
-                  name: secure-agent-6491d28e
+                  name: secure-agent-c6a9df77
               - configMap:
-                  name: secure-agent-7de24ddb
+                  name: secure-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-dd21e822
+  name: secure-verify-ebccead6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1279,7 +1279,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-dd22bb02
+        redis-sentinel.cdk8s.io/verifies: secure-177ec4fa
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

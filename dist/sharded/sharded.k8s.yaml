@@ -448,9 +448,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-bc826840
-      ConfigMap/shard-a-agent-6491d28e
-      ConfigMap/shard-a-agent-7de24ddb
+      ConfigMap/shard-a-agent-687cc7ec
+      ConfigMap/shard-a-agent-c6a9df77
+      ConfigMap/shard-a-agent-dfcf1afc
       ConfigMap/shard-a-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -818,11 +818,11 @@ spec:
               - configMap:
                   name: shard-a-config-da0d9636
               - configMap:
-                  name: shard-a-agent-bc826840
+                  name: shard-a-agent-687cc7ec
               - configMap:
-                  name: shard-a-agent-6491d28e
+                  name: shard-a-agent-c6a9df77
               - configMap:
-                  name: shard-a-agent-7de24ddb
+                  name: shard-a-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -1428,9 +1428,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-bc826840
-      ConfigMap/shard-b-agent-6491d28e
-      ConfigMap/shard-b-agent-7de24ddb
+      ConfigMap/shard-b-agent-687cc7ec
+      ConfigMap/shard-b-agent-c6a9df77
+      ConfigMap/shard-b-agent-dfcf1afc
       ConfigMap/shard-b-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1798,11 +1798,11 @@ spec:
               - configMap:
                   name: shard-b-config-da0d9636
               - configMap:
-                  name: shard-b-agent-bc826840
+                  name: shard-b-agent-687cc7ec
               - configMap:
-                  name: shard-b-agent-6491d28e
+                  name: shard-b-agent-c6a9df77
               - configMap:
-                  name: shard-b-agent-7de24ddb
+                  name: shard-b-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288
@@ -2408,9 +2408,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-bc826840
-      ConfigMap/shard-c-agent-6491d28e
-      ConfigMap/shard-c-agent-7de24ddb
+      ConfigMap/shard-c-agent-687cc7ec
+      ConfigMap/shard-c-agent-c6a9df77
+      ConfigMap/shard-c-agent-dfcf1afc
       ConfigMap/shard-c-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2778,11 +2778,11 @@ spec:
               - configMap:
                   name: shard-c-config-da0d9636
               - configMap:
-                  name: shard-c-agent-bc826840
+                  name: shard-c-agent-687cc7ec
               - configMap:
-                  name: shard-c-agent-6491d28e
+                  name: shard-c-agent-c6a9df77
               - configMap:
-                  name: shard-c-agent-7de24ddb
+                  name: shard-c-agent-dfcf1afc
         - name: auth
           secret:
             defaultMode: 288

@@ -38,8 +38,8 @@ it('the Sentinels forget a foreign replica that has left', { timeout: 420_000 },
   await foreign.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.redisPort));
   for (const pod of sentinels) await expect.poll(() => view.replicasSeenBy(pod), SOON).toHaveLength(3);
   await foreign.end();
-  for (const pod of sentinels) {
-    await expect.poll(() => timesLogged(rehearsal, pod, 'stale-replica'), { timeout: 150_000, interval: 1000 }).toBe(1);
+  for (const pod of [...sentinels].reverse()) {
+    await expect.poll(() => timesLogged(rehearsal, pod, 'stale-peer'), { timeout: 150_000, interval: 1000 }).toBe(1);
   }
   expect(await rehearsal.healthy()).toBe(master);
   expect(await rehearsal.verify()).toMatchObject({ code: 0 });

@@ -56,7 +56,7 @@ export class BackgroundTasks implements PeriodicTask {
   /** Puts renewed certificates into use. Undefined without TLS. */
   readonly renewal?: CertificateRenewal;
   /**
-   * Repairs a Sentinel that keeps counting old `master_down` votes, or lists a foreign replica that has left. Undefined
+   * Repairs a Sentinel that keeps counting old `master_down` votes, or lists a foreign peer that has left. Undefined
    * if the pod has no Sentinel.
    */
   readonly staleVotes?: StaleVotesDriver;

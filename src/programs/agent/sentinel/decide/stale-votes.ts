@@ -6,12 +6,14 @@ export interface StaleVotesObservation {
   readonly now: number;
   /** The ordinal of the local Sentinel. */
   readonly ordinal: number;
+  /** The number of Sentinels in the topology. */
+  readonly sentinelCount: number;
   /** Whether the local Sentinel replies, considers the master up, and runs no failover. */
   readonly seesMasterUp: boolean;
-  /** The flags that the local Sentinel reports for each other Sentinel. */
+  /** The flags that the local Sentinel reports for each other Sentinel, except stale peers. */
   readonly others: readonly (readonly string[])[];
-  /** Whether the local Sentinel lists a replica from outside the topology that has disconnected from the master. */
-  readonly hasStaleReplica?: boolean;
+  /** Whether the local Sentinel lists a stale peer: a replica or Sentinel that is not a member and has left. */
+  readonly hasStalePeer?: boolean;
 }
 
 export interface StaleVotesMemory {
@@ -20,12 +22,12 @@ export interface StaleVotesMemory {
    * (the `master_down` flag), although the master is up.
    */
   readonly staleVoteSince?: number;
-  /** The time since which the local Sentinel has listed a stale replica while all other Sentinels were healthy. */
-  readonly staleReplicaSince?: number;
+  /** The time since which the local Sentinel has listed a stale peer while all other Sentinels were healthy. */
+  readonly stalePeerSince?: number;
   readonly killedAt?: number;
 }
 
-/** Makes the local Sentinel forget its stale votes, or sends SIGKILL to it so that it forgets a stale replica. */
+/** Makes the local Sentinel forget its stale votes, or sends SIGKILL to it so that it forgets a stale peer. */
 export type StaleVotesOrder = { readonly do: 'clear-votes' | 'end-sentinel' };
 
 export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
@@ -37,11 +39,11 @@ export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 export const STALE_VOTES_POLL_MS = 10_000;
 /** How long a correct Sentinel keeps another Sentinel's report that the master is down. */
 const VOTE_LIFETIME_MS = 5000;
-/** How long the first Sentinel may list a foreign replica that has left, before its agent restarts it. */
-const STALE_REPLICA_TIMEOUT_MS = 30_000;
+/** How long the last Sentinel may list a stale peer before its agent restarts it. */
+const STALE_PEER_TIMEOUT_MS = 30_000;
 /**
- * Each pod waits this much longer than the previous one before it restarts its Sentinel, so Sentinels restart one at a
- * time.
+ * Each pod waits this much longer than the next one before it restarts its Sentinel, so Sentinels restart one at a
+ * time. The last pod goes first, because a scale-down replaces it while the removed pods may still be running.
  */
 const RESTART_STAGGER_MS = 30_000;
 /**
@@ -56,8 +58,8 @@ const MIN_RESTART_INTERVAL_MS = 60_000;
  * Sentinel later loses contact with the master, the old votes give it a quorum. It then replaces a master that all other
  * Sentinels can still reach. Clearing the votes needs no restart, so it is safe while another Sentinel is down.
  *
- * A Sentinel also never forgets a replica, such as a copy tool that has left. SENTINEL RESET would make it forget the
- * other Sentinels too, so the agent restarts it.
+ * A Sentinel also never forgets a peer, such as a copy tool or a pod that a scale-down has removed. A removed Sentinel
+ * still counts towards its majority. SENTINEL RESET would make it forget the members too, so the agent restarts it.
  *
  * The first matching row applies.
  *
@@ -65,9 +67,9 @@ const MIN_RESTART_INTERVAL_MS = 60_000;
  * |---|---|
  * | The local Sentinel does not reply, considers the master down, or runs a failover | None |
  * | It has listed another Sentinel with `master_down` for more than 5 s | Clear the votes |
- * | It was restarted in the last 60 s, or lists no foreign replica that has left | None |
- * | Another Sentinel is not healthy | Wait |
- * | It has listed that replica for 30 s, plus 30 s per ordinal | Restart the local Sentinel |
+ * | It was restarted in the last 60 s, or lists no foreign replica or Sentinel that has left | None |
+ * | One of the remaining Sentinels is not healthy | Wait |
+ * | It has listed that peer for 30 s, plus 30 s for each Sentinel with a higher ordinal | Restart the local Sentinel |
  */
 export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
   const { now, seesMasterUp, others } = observed;
@@ -75,7 +77,7 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   if (!seesMasterUp) {
     return idle({ killedAt }, 'the local Sentinel does not reply, considers the master down, or is in a failover');
   }
-  if (!others.some((flags) => flags.includes('master_down'))) return decideStaleReplica(observed, memory);
+  if (!others.some((flags) => flags.includes('master_down'))) return decideStalePeer(observed, memory);
   if (now - staleVoteSince <= VOTE_LIFETIME_MS) {
     return idle({ killedAt, staleVoteSince }, 'waiting for a stale master_down vote to expire');
   }
@@ -87,22 +89,22 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   };
 }
 
-function decideStaleReplica(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
-  const { now, ordinal, others, hasStaleReplica } = observed;
-  const { killedAt, staleReplicaSince = now } = memory;
+function decideStalePeer(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
+  const { now, ordinal, sentinelCount, others, hasStalePeer } = observed;
+  const { killedAt, stalePeerSince = now } = memory;
   if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS) {
     return idle({ killedAt }, 'the local Sentinel is restarting');
   }
-  if (!hasStaleReplica) return idle({}, 'the local Sentinel has no stale master_down vote');
+  if (!hasStalePeer) return idle({}, 'the local Sentinel has no stale master_down vote');
   const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel'));
   if (!areHealthy) return idle({}, 'waiting for the other Sentinels to be up');
-  if (now - staleReplicaSince < STALE_REPLICA_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS) {
-    return idle({ staleReplicaSince }, 'the local Sentinel has a stale replica, and restarts soon to clear it');
+  if (now - stalePeerSince < STALE_PEER_TIMEOUT_MS + (sentinelCount - 1 - ordinal) * RESTART_STAGGER_MS) {
+    return idle({ stalePeerSince }, 'the local Sentinel has a stale peer, and restarts soon to clear it');
   }
   return {
     memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],
-    log: [event('sentinel-killed', { reason: 'stale-replica' })],
+    log: [event('sentinel-killed', { reason: 'stale-peer' })],
     why: 'the local Sentinel is restarting',
   };
 }

@@ -17,7 +17,7 @@ export interface StaleVotesHost {
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Polls the local Sentinel about the master and the other Sentinels. Without a reply, `seesMasterUp` is false. */
-  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others' | 'hasStaleReplica'>) => void): void;
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others' | 'hasStalePeer'>) => void): void;
   /** Makes the local Sentinel replace its entry for each Sentinel that has the `master_down` flag. */
   clearVotes(): void;
   killSentinel(): void;
@@ -53,7 +53,12 @@ export class StaleVotesDriver {
     const { host } = this;
     const { sentinels, nearest } = host.plan;
     host.askVotes((seen) => {
-      const observed = { now: host.now(), ordinal: sentinels.indexOf(nearest), ...seen };
+      const observed = {
+        now: host.now(),
+        ordinal: sentinels.indexOf(nearest),
+        sentinelCount: sentinels.length,
+        ...seen,
+      };
       const { memory, orders, log = [], why } = this.decide(observed, this.memory);
       this.memory = memory;
       this.why = why;

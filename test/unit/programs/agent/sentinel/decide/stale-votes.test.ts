@@ -13,16 +13,19 @@ const DOWN = ['s_down', 'sentinel', 'disconnected'];
 
 const EVENTS = {
   'clear-votes': 'sentinel-reconnects reason=stale-votes',
-  'end-sentinel': 'sentinel-killed reason=stale-replica',
+  'end-sentinel': 'sentinel-killed reason=stale-peer',
 };
 
-type Poll = Omit<StaleVotesObservation, 'now' | 'ordinal'>;
+type Poll = Omit<StaleVotesObservation, 'now' | 'ordinal' | 'sentinelCount'>;
 
 /** Runs the decision once for each poll, and returns the indexes at which it gives `order`. Fails on any other order. */
 function pollsWith(order: keyof typeof EVENTS, ordinal: number, polls: readonly Poll[]): number[] {
   let memory: StaleVotesMemory = {};
   return polls.flatMap((poll, count) => {
-    const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_POLL_MS, ordinal, ...poll }, memory);
+    const step = decideStaleVotes(
+      { now: 1000 + count * STALE_VOTES_POLL_MS, ordinal, sentinelCount: 3, ...poll },
+      memory,
+    );
     memory = step.memory;
     if (step.orders.length === 0) {
       expect(step.log).toBeUndefined();
@@ -37,7 +40,7 @@ function pollsWith(order: keyof typeof EVENTS, ordinal: number, polls: readonly 
 const repeat = (poll: Poll, times: number) => Array<Poll>(times).fill(poll);
 const healthy = { seesMasterUp: true, others: [UP, UP] };
 const staleVote = { ...healthy, others: [COUNTED, UP] };
-const staleReplica = { ...healthy, hasStaleReplica: true };
+const stalePeer = { ...healthy, hasStalePeer: true };
 
 describe('stale master_down votes', () => {
   it.each<[string, number, Poll]>([
@@ -62,20 +65,20 @@ describe('stale master_down votes', () => {
   });
 });
 
-describe('a foreign replica that has left', () => {
+describe('a foreign peer that has left', () => {
   it.each<[string, number, Poll, number[]]>([
-    ['causes one restart of the first Sentinel after 30 s', 0, staleReplica, [3]],
-    ['causes one restart of the second Sentinel 30 s later', 1, staleReplica, [6]],
-    ['causes one restart of the third Sentinel 60 s later', 2, staleReplica, [9]],
-    ['causes no restart while another Sentinel is down', 0, { ...staleReplica, others: [UP, DOWN] }, []],
-    ['causes no restart while the master is down', 0, { ...staleReplica, seesMasterUp: false }, []],
+    ['causes one restart of the last Sentinel after 30 s', 2, stalePeer, [3]],
+    ['causes one restart of the second Sentinel 30 s later', 1, stalePeer, [6]],
+    ['causes one restart of the first Sentinel 60 s later', 0, stalePeer, [9]],
+    ['causes no restart while another Sentinel is down', 0, { ...stalePeer, others: [UP, DOWN] }, []],
+    ['causes no restart while the master is down', 0, { ...stalePeer, seesMasterUp: false }, []],
     ['causes no restart if the Sentinel does not list it', 0, healthy, []],
   ])('%s', (_, ordinal, poll, at) => {
     expect(pollsWith('end-sentinel', ordinal, repeat(poll, 12))).toEqual(at);
   });
 });
 
-it('two Sentinels are never down at once, and eventually none lists a stale replica', () => {
+it('two Sentinels are never down at once, and eventually none lists a stale peer', () => {
   const listing = [true, true, true];
   const backAt = [0, 0, 0];
   const memories: StaleVotesMemory[] = [{}, {}, {}];
@@ -87,7 +90,10 @@ it('two Sentinels are never down at once, and eventually none lists a stale repl
         .filter((other) => other !== ordinal)
         .map((other) => (now < (backAt[other] as number) ? DOWN : UP));
       const seesMasterUp = now >= (backAt[ordinal] as number);
-      const step = decideStaleVotes({ now, ordinal, seesMasterUp, others, hasStaleReplica: listing[ordinal] }, memory);
+      const step = decideStaleVotes(
+        { now, ordinal, sentinelCount: 3, seesMasterUp, others, hasStalePeer: listing[ordinal] },
+        memory,
+      );
       memories[ordinal] = step.memory;
       if (step.orders.length === 0) continue;
       listing[ordinal] = false;
