@@ -149,7 +149,8 @@ describe('status', () => {
   test('--watch prints only changes, until Ctrl-C', async () => {
     const standIn = new FakeKubectl(cluster());
     const { child, ended, printed } = standIn.start('status', 'cache', '--watch');
-    await until(() => standIn.calls.filter(({ words }) => words[0] === 'get').length > 2);
+    // Each refresh begins by listing the pods, so two refreshes have finished when the third list is requested.
+    await until(() => standIn.calls.filter(({ words }) => words.join(' ').startsWith(GET_PODS)).length > 2);
     standIn.answers = cluster(observed({ servers: { 1: { linkUp: false } } }));
     await until(() => printed().includes('unhealthy'));
     child.kill('SIGINT');

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folderWith, type Run, START } from '../command.js';
 import { call } from './call.js';
@@ -69,8 +69,10 @@ export class FakeKubectl {
     return call(words, this.folder, { ...process.env, ...this.environment });
   }
 
-  /** Replaces the replies for later calls. */
+  /** Replaces the replies for later calls. The rename keeps a running call from reading a partial file. */
   set answers(answers: Answers) {
-    writeFileSync(join(this.folder, 'answers.json'), JSON.stringify(answers));
+    const file = join(this.folder, 'answers.json');
+    writeFileSync(`${file}.new`, JSON.stringify(answers));
+    renameSync(`${file}.new`, file);
   }
 }
