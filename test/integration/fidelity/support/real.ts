@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -18,6 +18,11 @@ const WAIT_MS = 200;
 const REPLY_TIMEOUT_MS = 10_000;
 const READY_MS = 30_000;
 const SENTINEL_HOST = 100;
+/**
+ * Holds the Sentinels' files, in memory if possible. A failover waits for several fsyncs of these files, and `lateMs` does
+ * not measure how much other tests slow the disk.
+ */
+const SENTINEL_FILES = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 
 export interface Played {
   readonly seen: Seen[];
@@ -63,6 +68,7 @@ class Lateness {
 /** Real server and Sentinel processes, without agents. */
 export class Engines implements Stage {
   private readonly folder = mkdtempSync(join(tmpdir(), 'fidelity-'));
+  private readonly sentinelFolder = mkdtempSync(join(SENTINEL_FILES, 'fidelity-'));
   private readonly processes = new Map<string, ChildProcess>();
   private readonly connections = new Map<string, Connection>();
   private readonly events: Connection[] = [];
@@ -116,7 +122,7 @@ export class Engines implements Stage {
   }
 
   private startSentinel(sentinel: number): void {
-    const file = join(this.folder, `sentinel-${sentinel}.conf`);
+    const file = join(this.sentinelFolder, `sentinel-${sentinel}.conf`);
     const { servers, sentinels } = this.scenario;
     const lines = [
       `bind ${this.sentinelAddress(sentinel)}`,
@@ -280,6 +286,7 @@ export class Engines implements Stage {
     }
     this.block.release();
     await removeFolder(this.folder);
+    await removeFolder(this.sentinelFolder);
   }
 }
 
