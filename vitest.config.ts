@@ -117,8 +117,8 @@ function localSuite(...tiers: Tier[]): TestUserConfig {
   const exclude = filesOutside(...tiers);
   const prefix = tiers.includes('quick') ? '' : `${tiers[0]}-`;
   const common: ProjectOptions = {
-    // This only stops a test that hangs, because each wait has its own deadline. The longest quick test took 98 s on a
-    // slow machine with two cores, and other load can double that.
+    // This only stops a test that hangs, because each wait has its own deadline. The longest quick test took 49 s on a
+    // slow machine with two cores, and 134 s beside seven others.
     testTimeout: 240_000,
     hookTimeout: 60_000,
     exclude,
@@ -130,8 +130,11 @@ function localSuite(...tiers: Tier[]): TestUserConfig {
     // Loading the library and cdk8s takes a second, so test files share workers. No test may leave global state changed.
     isolate: false,
   };
-  // Tests with real servers mostly wait, so four of them share a CPU. They run before the CPU-bound tests.
-  const waiting = { ...common, maxWorkers: 4 * availableParallelism() };
+  // Tests with real servers wait for timeouts, so several share a CPU. They run before the CPU-bound tests.
+  // Most quick tests run a whole topology under load, and two of them saturate a CPU. With four, the agents' polling
+  // starved the tests until they missed their deadlines, and the run took longer too (152 s instead of 118 s).
+  const workersPerCpu = tiers.every((tier) => tier === 'quick') ? 2 : 4;
+  const waiting = { ...common, maxWorkers: workersPerCpu * availableParallelism() };
   return {
     globalSetup: 'test/support/global-setup.ts',
     reporters: ['./test/support/brief-reporter.ts'],
