@@ -58,9 +58,11 @@ it.runIf(PROMETHEUS)(
     await shows('the relay', async () => (await query('Relay connections')).length > 0);
 
     let key = 0;
-    const stopWriting = repeatDuringTest(() =>
-      rehearsal.view.redis(third, 'SET', `cart:${key++}`, 'x'.repeat(200_000)),
-    );
+    // Each write waits for a replica's fsync, so a few short commands allocate the memory, 4 MB at a time.
+    const write = () => rehearsal.view.redis(third, 'SETRANGE', `cart:${key++}`, '4000000', 'x');
+    const isRefused = async () => String(await write().catch((error) => error)).includes('OOM');
+    await rehearsal.until(isRefused, "the master's memory is not full");
+    const stopWriting = repeatDuringTest(write);
     await prometheus.fire('MemoryFull');
     expect(await numberIn('Writes')).toBe(0);
     expect(await numberIn('Memory')).toBeGreaterThan(0.9);
