@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-687cc7ec
-      ConfigMap/application-agent-c6a9df77
-      ConfigMap/application-agent-dfcf1afc
+      ConfigMap/application-agent-c868f146
+      ConfigMap/application-agent-c577f554
+      ConfigMap/application-agent-da01505a
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-687cc7ec
+                  name: application-agent-c868f146
               - configMap:
-                  name: application-agent-c6a9df77
+                  name: application-agent-c577f554
               - configMap:
-                  name: application-agent-dfcf1afc
+                  name: application-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288

@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-687cc7ec
-      ConfigMap/cache-agent-c6a9df77
-      ConfigMap/cache-agent-dfcf1afc
+      ConfigMap/cache-agent-c868f146
+      ConfigMap/cache-agent-c577f554
+      ConfigMap/cache-agent-da01505a
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-0d8a51eb
       ConfigMap/cache-verify-5b12bbbb
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-e9f12ebb
+      Job.batch/cache-verify-645dc8e4
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-687cc7ec
+                  name: cache-agent-c868f146
               - configMap:
-                  name: cache-agent-c6a9df77
+                  name: cache-agent-c577f554
               - configMap:
-                  name: cache-agent-dfcf1afc
+                  name: cache-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-e9f12ebb
+  name: cache-verify-645dc8e4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-ba11cc67
+        redis-sentinel.cdk8s.io/verifies: cache-9c9c838d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -600,15 +600,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-687cc7ec
-      ConfigMap/company-agent-c6a9df77
-      ConfigMap/company-agent-dfcf1afc
+      ConfigMap/company-agent-c868f146
+      ConfigMap/company-agent-c577f554
+      ConfigMap/company-agent-da01505a
       ConfigMap/company-auth-9cb7c8d8
       ConfigMap/company-config-a9c18c6c
       ConfigMap/company-verify-0d8a51eb
       ConfigMap/company-verify-5b12bbbb
       Job.batch/company-auth-ad1aee4a
-      Job.batch/company-verify-c74698b8
+      Job.batch/company-verify-7936593a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1009,11 +1009,11 @@ spec:
               - configMap:
                   name: company-config-a9c18c6c
               - configMap:
-                  name: company-agent-687cc7ec
+                  name: company-agent-c868f146
               - configMap:
-                  name: company-agent-c6a9df77
+                  name: company-agent-c577f554
               - configMap:
-                  name: company-agent-dfcf1afc
+                  name: company-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-c74698b8
+  name: company-verify-7936593a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1303,7 +1303,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-cf60ca45
+        redis-sentinel.cdk8s.io/verifies: company-135949c7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

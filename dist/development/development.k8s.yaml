@@ -468,13 +468,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-687cc7ec
-      ConfigMap/development-agent-c6a9df77
-      ConfigMap/development-agent-dfcf1afc
+      ConfigMap/development-agent-c868f146
+      ConfigMap/development-agent-c577f554
+      ConfigMap/development-agent-da01505a
       ConfigMap/development-config-9372655c
       ConfigMap/development-verify-0d8a51eb
       ConfigMap/development-verify-5b12bbbb
-      Job.batch/development-verify-680f54cb
+      Job.batch/development-verify-09d132a2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: development-config-9372655c
               - configMap:
-                  name: development-agent-687cc7ec
+                  name: development-agent-c868f146
               - configMap:
-                  name: development-agent-c6a9df77
+                  name: development-agent-c577f554
               - configMap:
-                  name: development-agent-dfcf1afc
+                  name: development-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-680f54cb
+  name: development-verify-09d132a2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1107,7 +1107,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-a180363a
+        redis-sentinel.cdk8s.io/verifies: development-cdbfd112
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

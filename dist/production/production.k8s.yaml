@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-687cc7ec
-      ConfigMap/production-agent-c6a9df77
-      ConfigMap/production-agent-dfcf1afc
+      ConfigMap/production-agent-c868f146
+      ConfigMap/production-agent-c577f554
+      ConfigMap/production-agent-da01505a
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-0d8a51eb
       ConfigMap/production-verify-5b12bbbb
-      Job.batch/production-verify-38ecf5ef
+      Job.batch/production-verify-823ec82a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-687cc7ec
+                  name: production-agent-c868f146
               - configMap:
-                  name: production-agent-c6a9df77
+                  name: production-agent-c577f554
               - configMap:
-                  name: production-agent-dfcf1afc
+                  name: production-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-38ecf5ef
+  name: production-verify-823ec82a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-9e150f16
+        redis-sentinel.cdk8s.io/verifies: production-039eb7c6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

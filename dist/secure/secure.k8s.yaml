@@ -518,13 +518,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-687cc7ec
-      ConfigMap/secure-agent-c6a9df77
-      ConfigMap/secure-agent-dfcf1afc
+      ConfigMap/secure-agent-c868f146
+      ConfigMap/secure-agent-c577f554
+      ConfigMap/secure-agent-da01505a
       ConfigMap/secure-config-14e78fca
       ConfigMap/secure-verify-0d8a51eb
       ConfigMap/secure-verify-5b12bbbb
-      Job.batch/secure-verify-ebccead6
+      Job.batch/secure-verify-bc3f0f5e
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -978,11 +978,11 @@ spec:
               - configMap:
                   name: secure-config-14e78fca
               - configMap:
-                  name: secure-agent-687cc7ec
+                  name: secure-agent-c868f146
               - configMap:
-                  name: secure-agent-c6a9df77
+                  name: secure-agent-c577f554
               - configMap:
-                  name: secure-agent-dfcf1afc
+                  name: secure-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-ebccead6
+  name: secure-verify-bc3f0f5e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1279,7 +1279,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-177ec4fa
+        redis-sentinel.cdk8s.io/verifies: secure-64537036
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

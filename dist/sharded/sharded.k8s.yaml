@@ -448,9 +448,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-687cc7ec
-      ConfigMap/shard-a-agent-c6a9df77
-      ConfigMap/shard-a-agent-dfcf1afc
+      ConfigMap/shard-a-agent-c868f146
+      ConfigMap/shard-a-agent-c577f554
+      ConfigMap/shard-a-agent-da01505a
       ConfigMap/shard-a-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -818,11 +818,11 @@ spec:
               - configMap:
                   name: shard-a-config-da0d9636
               - configMap:
-                  name: shard-a-agent-687cc7ec
+                  name: shard-a-agent-c868f146
               - configMap:
-                  name: shard-a-agent-c6a9df77
+                  name: shard-a-agent-c577f554
               - configMap:
-                  name: shard-a-agent-dfcf1afc
+                  name: shard-a-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -1428,9 +1428,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-687cc7ec
-      ConfigMap/shard-b-agent-c6a9df77
-      ConfigMap/shard-b-agent-dfcf1afc
+      ConfigMap/shard-b-agent-c868f146
+      ConfigMap/shard-b-agent-c577f554
+      ConfigMap/shard-b-agent-da01505a
       ConfigMap/shard-b-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1798,11 +1798,11 @@ spec:
               - configMap:
                   name: shard-b-config-da0d9636
               - configMap:
-                  name: shard-b-agent-687cc7ec
+                  name: shard-b-agent-c868f146
               - configMap:
-                  name: shard-b-agent-c6a9df77
+                  name: shard-b-agent-c577f554
               - configMap:
-                  name: shard-b-agent-dfcf1afc
+                  name: shard-b-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288
@@ -2408,9 +2408,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-687cc7ec
-      ConfigMap/shard-c-agent-c6a9df77
-      ConfigMap/shard-c-agent-dfcf1afc
+      ConfigMap/shard-c-agent-c868f146
+      ConfigMap/shard-c-agent-c577f554
+      ConfigMap/shard-c-agent-da01505a
       ConfigMap/shard-c-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2778,11 +2778,11 @@ spec:
               - configMap:
                   name: shard-c-config-da0d9636
               - configMap:
-                  name: shard-c-agent-687cc7ec
+                  name: shard-c-agent-c868f146
               - configMap:
-                  name: shard-c-agent-c6a9df77
+                  name: shard-c-agent-c577f554
               - configMap:
-                  name: shard-c-agent-dfcf1afc
+                  name: shard-c-agent-da01505a
         - name: auth
           secret:
             defaultMode: 288

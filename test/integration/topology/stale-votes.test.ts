@@ -33,7 +33,10 @@ async function countVotes(rehearsal: Rehearsal, pods: readonly string[]): Promis
 
 /** Freezes the master's pod, and expects the votes to be cleared while that pod is still down. */
 async function expectVotesCleared(props: RedisSentinelProps): Promise<void> {
-  const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), ...props });
+  const { rehearsal, master } = await healthyRehearsal(
+    { engine: Engine.valkey(), ...props },
+    { named: props.tls !== undefined },
+  );
   const survivors = rehearsal.sentinels.filter((pod) => pod !== master);
   const connectedPeers = (await peersOf(rehearsal, survivors)).map((peer) => ({ ...peer, flags: ['sentinel'] }));
 

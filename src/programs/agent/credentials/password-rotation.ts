@@ -6,6 +6,7 @@ import type { AgentContext } from '../agent-context.js';
 import { AGENT_LIMITS, type Link } from '../engine/link.js';
 import type { SocketTransport } from '../engine/transport.js';
 import type { MutableSentinelState } from '../loop/drive/transport.js';
+import { isMemberSentinel, isMemberServer } from '../sentinel/membership.js';
 import type { SentinelOrders } from '../sentinel/sentinel-orders.js';
 import { type AgentEvent, errorEvent } from '../state/events.js';
 import type { MemberAddress, PodConfig } from '../state/observed-state.js';
@@ -183,10 +184,11 @@ export class PasswordRotation implements PasswordHost {
       const reply = await link.replyTo(['SENTINEL', what, masterName]);
       return read(reply ?? null).flatMap((peer) => peer.flags);
     };
+    // The survey covers only members, and reconnecting cannot help with a foreign peer that has left.
     const all = [
       flags('MASTER', (reply) => [viewOf(reply).master]),
-      flags('REPLICAS', replicaPeers),
-      flags('SENTINELS', sentinelPeers),
+      flags('REPLICAS', (reply) => replicaPeers(reply).filter((peer) => isMemberServer(this.context, peer))),
+      flags('SENTINELS', (reply) => sentinelPeers(reply).filter((peer) => isMemberSentinel(this.context, peer))),
     ];
     void Promise.all(all).then((flagLists) => done(flagLists.flat().includes('s_down')));
   }

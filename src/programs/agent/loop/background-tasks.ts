@@ -20,6 +20,7 @@ import { AddressRepair } from '../peers/address-repair.js';
 import { hasAddressChanged } from '../peers/dns.js';
 import type { StaleVotesDriver } from '../sentinel/drive/stale-votes.js';
 import type { SentinelOrders } from '../sentinel/sentinel-orders.js';
+import { StalePeerRepair } from '../sentinel/stale-peers.js';
 import { watchStaleVotes } from '../sentinel/stale-votes.js';
 import type { AgentEvent } from '../state/events.js';
 import { hasDiscardedData } from '../state/position.js';
@@ -55,11 +56,10 @@ export class BackgroundTasks implements PeriodicTask {
   readonly passwordRotations: readonly PasswordRotation[];
   /** Puts renewed certificates into use. Undefined without TLS. */
   readonly renewal?: CertificateRenewal;
-  /**
-   * Repairs a Sentinel that keeps counting old `master_down` votes, or lists a foreign peer that has left. Undefined
-   * if the pod has no Sentinel.
-   */
+  /** Repairs a Sentinel that keeps counting old `master_down` votes. Undefined in a pod without a Sentinel. */
   readonly staleVotes?: StaleVotesDriver;
+  /** Restarts a Sentinel that lists a foreign peer that has left. Undefined in a pod without a Sentinel. */
+  readonly stalePeers?: StalePeerRepair;
   /** Measures clock skew. Undefined in a pod without a server. */
   readonly clockSkew?: ClockSkewMonitor;
   /** Watches the server's memory limit. Undefined in a pod without a server. */
@@ -87,7 +87,8 @@ export class BackgroundTasks implements PeriodicTask {
     this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, transport, sentinelRuns, killSentinel);
     this.userPasswordRotation = userPasswords && new UserPasswordRotation(context, userPasswords, accounts, transport);
     if (plan.hasSentinel) {
-      this.staleVotes = watchStaleVotes(context, transport, sentinelRuns, killSentinel);
+      this.staleVotes = watchStaleVotes(context, transport, sentinelRuns);
+      this.stalePeers = new StalePeerRepair(context, transport, sentinelRuns, killSentinel);
     }
     if (plan.hasServer) {
       this.clockSkew = new ClockSkewMonitor(context, servers);
@@ -115,6 +116,7 @@ export class BackgroundTasks implements PeriodicTask {
       this.renewal,
       settings.gatewayPort !== undefined && new RelayAccessWriter(context),
       this.staleVotes,
+      this.stalePeers,
       this.clockSkew,
       this.memoryLimit,
       this.workload,

@@ -1,6 +1,5 @@
 import { Periodic } from '../../loop/drive/periodic.js';
 import type { AgentEvent } from '../../state/events.js';
-import type { PodConfig } from '../../state/observed-state.js';
 import {
   decideStaleVotes as realDecide,
   STALE_VOTES_POLL_MS,
@@ -12,15 +11,13 @@ import {
  * The environment that `StaleVotesDriver` uses to query and repair the local Sentinel: a real pod or the simulator.
  */
 export interface StaleVotesHost {
-  readonly plan: Pick<PodConfig, 'sentinels' | 'nearest'>;
   readonly sentinelRuns: boolean;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Polls the local Sentinel about the master and the other Sentinels. Without a reply, `seesMasterUp` is false. */
-  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others' | 'hasStalePeer'>) => void): void;
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void;
   /** Makes the local Sentinel replace its entry for each Sentinel that has the `master_down` flag. */
   clearVotes(): void;
-  killSentinel(): void;
   log(event: AgentEvent): void;
 }
 
@@ -51,22 +48,12 @@ export class StaleVotesDriver {
 
   private poll(): void {
     const { host } = this;
-    const { sentinels, nearest } = host.plan;
     host.askVotes((seen) => {
-      const observed = {
-        now: host.now(),
-        ordinal: sentinels.indexOf(nearest),
-        sentinelCount: sentinels.length,
-        ...seen,
-      };
-      const { memory, orders, log = [], why } = this.decide(observed, this.memory);
+      const { memory, orders, log = [], why } = this.decide({ now: host.now(), ...seen }, this.memory);
       this.memory = memory;
       this.why = why;
       for (const event of log) host.log(event);
-      for (const order of orders) {
-        if (order.do === 'clear-votes') host.clearVotes();
-        else host.killSentinel();
-      }
+      if (orders.length > 0) host.clearVotes();
     });
   }
 }

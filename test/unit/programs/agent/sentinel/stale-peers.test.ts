@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { IDENTITY_NAMES } from '../../../../../src/programs/agent/peers/member-names.js';
-import { isDepartedSentinel } from '../../../../../src/programs/agent/sentinel/stale-votes.js';
+import { isDepartedSentinel } from '../../../../../src/programs/agent/sentinel/stale-peers.js';
 
 const PLAN = { sentinels: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], sentinelIds: ['a', 'b', 'c'] };
 
@@ -12,5 +12,5 @@ it.each([
   ['a silent member with a placeholder ID', false, '10.0.0.2', '0', 600_000],
 ])('%s counts as departed: %s', (_, expected, host, id, silenceMs) => {
   const entry = ['ip', host, 'runid', id, 'flags', 's_down,sentinel', 'last-hello-message', String(silenceMs)];
-  expect(isDepartedSentinel(PLAN, IDENTITY_NAMES, entry)).toBe(expected);
+  expect(isDepartedSentinel({ plan: PLAN, memberNames: IDENTITY_NAMES }, entry)).toBe(expected);
 });
