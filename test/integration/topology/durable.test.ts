@@ -16,9 +16,10 @@ import { Connection } from '../../../src/redis/connection.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { podOf, RunningMover, receivingTopology, topologySide } from '../mover/support/migration.js';
 import { crashAll } from './support/all-stopped.js';
-import { acknowledged } from './support/master-terms.js';
+import { acknowledged, epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { SHOP, startWithUsers } from './support/users.js';
+import { untilMarked } from './support/volume.js';
 
 const DURABLE = { profile: Profile.DURABLE };
 
@@ -60,6 +61,8 @@ it('loses no acknowledged write in a pause, a crash, and a full outage that dest
   await rehearsal.masterOtherThan(crashed);
 
   const wiped = await recovered();
+  // Without marks, the two remaining files cannot be compared, and the election waits for a manual promotion.
+  await untilMarked(rehearsal, await epochOf(rehearsal, wiped));
   await crashAll(rehearsal);
   rehearsal.loseVolume(wiped);
   rehearsal.start();

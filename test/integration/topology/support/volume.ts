@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
 
 /** Returns the local path of a file on a pod's data volume. */
 export function onVolume(rehearsal: Rehearsal, pod: string, ...path: string[]): string {
@@ -28,6 +29,13 @@ export function appendOnlyFile(rehearsal: Rehearsal, pod: string, kind: 'base' |
     .sort((a, b) => number(b) - number(a));
   if (!newest) throw new Error(`${pod} has no ${kind} file in ${folder}`);
   return join(folder, newest);
+}
+
+/** Waits until every server's AOF has a position mark of `epoch`. After a full sync, that takes up to two seconds. */
+export async function untilMarked(rehearsal: Rehearsal, epoch: number): Promise<void> {
+  const mark = new RegExp(`${MARK_KEY}\\s+\\$\\d+\\s+${epoch}/`);
+  const hasMark = (pod: string) => mark.test(readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1'));
+  await rehearsal.until(() => rehearsal.servers.every(hasMark), `a server has no mark of epoch ${epoch}`);
 }
 
 /** Corrupts 64 bytes in the middle of a file. */
