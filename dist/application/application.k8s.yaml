@@ -449,9 +449,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-c868f146
-      ConfigMap/application-agent-c577f554
-      ConfigMap/application-agent-da01505a
+      ConfigMap/application-agent-598f1d35
+      ConfigMap/application-agent-04e48559
+      ConfigMap/application-agent-e8b84278
       ConfigMap/application-config-a9c18c6c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -822,11 +822,11 @@ spec:
               - configMap:
                   name: application-config-a9c18c6c
               - configMap:
-                  name: application-agent-c868f146
+                  name: application-agent-598f1d35
               - configMap:
-                  name: application-agent-c577f554
+                  name: application-agent-04e48559
               - configMap:
-                  name: application-agent-da01505a
+                  name: application-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288

@@ -581,15 +581,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-c868f146
-      ConfigMap/cache-agent-c577f554
-      ConfigMap/cache-agent-da01505a
+      ConfigMap/cache-agent-598f1d35
+      ConfigMap/cache-agent-04e48559
+      ConfigMap/cache-agent-e8b84278
       ConfigMap/cache-auth-9cb7c8d8
       ConfigMap/cache-config-81a8e74f
       ConfigMap/cache-verify-0d8a51eb
       ConfigMap/cache-verify-5b12bbbb
       Job.batch/cache-auth-66a28c2d
-      Job.batch/cache-verify-645dc8e4
+      Job.batch/cache-verify-1a7010d2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -961,11 +961,11 @@ spec:
               - configMap:
                   name: cache-config-81a8e74f
               - configMap:
-                  name: cache-agent-c868f146
+                  name: cache-agent-598f1d35
               - configMap:
-                  name: cache-agent-c577f554
+                  name: cache-agent-04e48559
               - configMap:
-                  name: cache-agent-da01505a
+                  name: cache-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1224,7 +1224,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-645dc8e4
+  name: cache-verify-1a7010d2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1237,7 +1237,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-9c9c838d
+        redis-sentinel.cdk8s.io/verifies: cache-cd008fa1
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -600,15 +600,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-c868f146
-      ConfigMap/company-agent-c577f554
-      ConfigMap/company-agent-da01505a
+      ConfigMap/company-agent-598f1d35
+      ConfigMap/company-agent-04e48559
+      ConfigMap/company-agent-e8b84278
       ConfigMap/company-auth-9cb7c8d8
       ConfigMap/company-config-a9c18c6c
       ConfigMap/company-verify-0d8a51eb
       ConfigMap/company-verify-5b12bbbb
       Job.batch/company-auth-ad1aee4a
-      Job.batch/company-verify-7936593a
+      Job.batch/company-verify-ea400fad
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1009,11 +1009,11 @@ spec:
               - configMap:
                   name: company-config-a9c18c6c
               - configMap:
-                  name: company-agent-c868f146
+                  name: company-agent-598f1d35
               - configMap:
-                  name: company-agent-c577f554
+                  name: company-agent-04e48559
               - configMap:
-                  name: company-agent-da01505a
+                  name: company-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1290,7 +1290,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-7936593a
+  name: company-verify-ea400fad
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1303,7 +1303,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-135949c7
+        redis-sentinel.cdk8s.io/verifies: company-4f279d80
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -468,13 +468,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-c868f146
-      ConfigMap/development-agent-c577f554
-      ConfigMap/development-agent-da01505a
+      ConfigMap/development-agent-598f1d35
+      ConfigMap/development-agent-04e48559
+      ConfigMap/development-agent-e8b84278
       ConfigMap/development-config-9372655c
       ConfigMap/development-verify-0d8a51eb
       ConfigMap/development-verify-5b12bbbb
-      Job.batch/development-verify-09d132a2
+      Job.batch/development-verify-aed1f9e9
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: development-config-9372655c
               - configMap:
-                  name: development-agent-c868f146
+                  name: development-agent-598f1d35
               - configMap:
-                  name: development-agent-c577f554
+                  name: development-agent-04e48559
               - configMap:
-                  name: development-agent-da01505a
+                  name: development-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1094,7 +1094,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-09d132a2
+  name: development-verify-aed1f9e9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1107,7 +1107,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-cdbfd112
+        redis-sentinel.cdk8s.io/verifies: development-cac00056
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

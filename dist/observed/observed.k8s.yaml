@@ -525,14 +525,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-c868f146
-      ConfigMap/observed-agent-c577f554
-      ConfigMap/observed-agent-da01505a
+      ConfigMap/observed-agent-598f1d35
+      ConfigMap/observed-agent-04e48559
+      ConfigMap/observed-agent-e8b84278
       ConfigMap/observed-config-1ff66e72
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-0d8a51eb
       ConfigMap/observed-verify-5b12bbbb
-      Job.batch/observed-verify-0cdde873
+      Job.batch/observed-verify-5e48dfa6
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -950,11 +950,11 @@ spec:
               - configMap:
                   name: observed-config-1ff66e72
               - configMap:
-                  name: observed-agent-c868f146
+                  name: observed-agent-598f1d35
               - configMap:
-                  name: observed-agent-c577f554
+                  name: observed-agent-04e48559
               - configMap:
-                  name: observed-agent-da01505a
+                  name: observed-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -4557,7 +4557,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-0cdde873
+  name: observed-verify-5e48dfa6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4570,7 +4570,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-a0612728 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-b6c70a37 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -481,13 +481,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-c868f146
-      ConfigMap/production-agent-c577f554
-      ConfigMap/production-agent-da01505a
+      ConfigMap/production-agent-598f1d35
+      ConfigMap/production-agent-04e48559
+      ConfigMap/production-agent-e8b84278
       ConfigMap/production-config-96ba86dd
       ConfigMap/production-verify-0d8a51eb
       ConfigMap/production-verify-5b12bbbb
-      Job.batch/production-verify-823ec82a
+      Job.batch/production-verify-bd1869c8
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -858,11 +858,11 @@ spec:
               - configMap:
                   name: production-config-96ba86dd
               - configMap:
-                  name: production-agent-c868f146
+                  name: production-agent-598f1d35
               - configMap:
-                  name: production-agent-c577f554
+                  name: production-agent-04e48559
               - configMap:
-                  name: production-agent-da01505a
+                  name: production-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1114,7 +1114,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-823ec82a
+  name: production-verify-bd1869c8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1127,7 +1127,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-039eb7c6
+        redis-sentinel.cdk8s.io/verifies: production-c684f777
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

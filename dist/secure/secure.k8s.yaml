@@ -518,13 +518,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-c868f146
-      ConfigMap/secure-agent-c577f554
-      ConfigMap/secure-agent-da01505a
+      ConfigMap/secure-agent-598f1d35
+      ConfigMap/secure-agent-04e48559
+      ConfigMap/secure-agent-e8b84278
       ConfigMap/secure-config-14e78fca
       ConfigMap/secure-verify-0d8a51eb
       ConfigMap/secure-verify-5b12bbbb
-      Job.batch/secure-verify-bc3f0f5e
+      Job.batch/secure-verify-8f711060
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -978,11 +978,11 @@ spec:
               - configMap:
                   name: secure-config-14e78fca
               - configMap:
-                  name: secure-agent-c868f146
+                  name: secure-agent-598f1d35
               - configMap:
-                  name: secure-agent-c577f554
+                  name: secure-agent-04e48559
               - configMap:
-                  name: secure-agent-da01505a
+                  name: secure-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1266,7 +1266,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-bc3f0f5e
+  name: secure-verify-8f711060
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1279,7 +1279,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-64537036
+        redis-sentinel.cdk8s.io/verifies: secure-76a69498
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

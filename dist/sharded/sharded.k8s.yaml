@@ -448,9 +448,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-c868f146
-      ConfigMap/shard-a-agent-c577f554
-      ConfigMap/shard-a-agent-da01505a
+      ConfigMap/shard-a-agent-598f1d35
+      ConfigMap/shard-a-agent-04e48559
+      ConfigMap/shard-a-agent-e8b84278
       ConfigMap/shard-a-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -818,11 +818,11 @@ spec:
               - configMap:
                   name: shard-a-config-da0d9636
               - configMap:
-                  name: shard-a-agent-c868f146
+                  name: shard-a-agent-598f1d35
               - configMap:
-                  name: shard-a-agent-c577f554
+                  name: shard-a-agent-04e48559
               - configMap:
-                  name: shard-a-agent-da01505a
+                  name: shard-a-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -1428,9 +1428,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-c868f146
-      ConfigMap/shard-b-agent-c577f554
-      ConfigMap/shard-b-agent-da01505a
+      ConfigMap/shard-b-agent-598f1d35
+      ConfigMap/shard-b-agent-04e48559
+      ConfigMap/shard-b-agent-e8b84278
       ConfigMap/shard-b-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1798,11 +1798,11 @@ spec:
               - configMap:
                   name: shard-b-config-da0d9636
               - configMap:
-                  name: shard-b-agent-c868f146
+                  name: shard-b-agent-598f1d35
               - configMap:
-                  name: shard-b-agent-c577f554
+                  name: shard-b-agent-04e48559
               - configMap:
-                  name: shard-b-agent-da01505a
+                  name: shard-b-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288
@@ -2408,9 +2408,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-c868f146
-      ConfigMap/shard-c-agent-c577f554
-      ConfigMap/shard-c-agent-da01505a
+      ConfigMap/shard-c-agent-598f1d35
+      ConfigMap/shard-c-agent-04e48559
+      ConfigMap/shard-c-agent-e8b84278
       ConfigMap/shard-c-config-da0d9636
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2778,11 +2778,11 @@ spec:
               - configMap:
                   name: shard-c-config-da0d9636
               - configMap:
-                  name: shard-c-agent-c868f146
+                  name: shard-c-agent-598f1d35
               - configMap:
-                  name: shard-c-agent-c577f554
+                  name: shard-c-agent-04e48559
               - configMap:
-                  name: shard-c-agent-da01505a
+                  name: shard-c-agent-e8b84278
         - name: auth
           secret:
             defaultMode: 288

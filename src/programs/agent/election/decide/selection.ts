@@ -11,7 +11,7 @@ import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } fr
 import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
-import { whyAmbiguous, whyUnwitnessed } from './witnesses.js';
+import { hasUnknownVoters, whyAmbiguous, whyUnwitnessed } from './witnesses.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
@@ -63,7 +63,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | Not `cache`: all servers have restarted, and at least half of the volumes with data are from another topology | Wait |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
- * | `default` or read-only: all servers have restarted, one is missing, and the others are a majority only with a new volume | Wait up to 2 min |
+ * | `default` or read-only: all servers have restarted, one is missing, and the others are a majority only with a new volume, or with a pod whose agent has not reported | Wait up to 2 min |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
@@ -246,7 +246,8 @@ function whyNotBest(observed: ObservedState, { promises, own, since, best, missi
     const isLastMaster = reportedMaster(observed, now - REPLY_MAX_AGE_MS).master === best.address;
     const isAbandoned = hasMajority && now - since >= plan.whenAbandonedAfter;
     const hasAllWrites = isLastMaster && best.position.wasMaster && best.position.repair !== 'shortened';
-    return missing.length === 0 || isAbandoned || hasAllWrites ? undefined : waitFor(missing);
+    const mayReturn = hasAllWrites && !hasUnknownVoters(observed, since);
+    return missing.length === 0 || isAbandoned || mayReturn ? undefined : waitFor(missing);
   }
   if (plan.whenEmpty !== 'start') {
     const remedy =

@@ -30,3 +30,13 @@ export function whyUnwitnessed(observed: ObservedState, own: AgentReport, since:
   if (isWitnessed || missing.length === 0 || now - since >= plan.whenAbandonedAfter) return undefined;
   return `a volume is new, and ${nameServers(missing)} may have newer data. Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
 }
+
+/**
+ * Whether a majority of the Sentinels must include a pod whose agent has not reported. A Sentinel can vote before its
+ * agent reports, and its pod's volume may be new. The result is false once the wait for missing servers has expired.
+ * @param since the time since which the servers have been sealed
+ */
+export function hasUnknownVoters({ plan, agents, now }: ObservedState, since: number): boolean {
+  if (plan.whenEmpty === 'start' || !plan.hasSentinel || now - since >= plan.whenAbandonedAfter) return false;
+  return agents.size + 1 < majority(plan.servers.length);
+}

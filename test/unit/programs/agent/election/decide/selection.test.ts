@@ -16,6 +16,8 @@ interface Election {
   readonly agents?: Record<number, Partial<AgentReport>>;
   /** The servers' replies to INFO. By default they refuse connections. */
   readonly servers?: Record<number, Partial<ServerInfo> | Mute>;
+  /** The master that the Sentinels report, if it is not server 0. */
+  readonly reportedMaster?: string;
   readonly preferred?: number;
   readonly isForced?: boolean;
 }
@@ -26,6 +28,7 @@ function outcomeOf(strict: boolean, election: Election): string {
   const report = (ordinal: number) => reportOf(ordinal, { ...recordOf(5, 0), promised: ballotOf(6) }, agents[ordinal]);
   scene.reports.clear();
   scene.promoteOrdered = isForced;
+  if (election.reportedMaster) scene.sentinelsSay({ master: election.reportedMaster });
   for (const ordinal of [0, 1, 2]) {
     if (agents[ordinal] && ordinal !== 1) scene.reports.set(ordinal, report(ordinal));
     scene.says(`s${ordinal}`, servers[ordinal] ?? 'refused');
@@ -62,6 +65,22 @@ it.each<[string, Partial<Election>, string]>([
   ],
 ])('a restarted master with %s', (_, { agents, afterMs }, outcome) => {
   const election = { promised: [NONE, MASTER_FILE, WIPED], agents: { ...agents, 1: { term: termOf(5, 1) } }, afterMs };
+  expect(outcomeOf(false, election)).toMatch(outcome);
+});
+
+it.each<[string, Partial<Election>, string]>([
+  ['waits, because the voting pod may have a new volume', {}, 'waiting for servers 0 and 2'],
+  ['stops waiting', LATE, 'guesses 1'],
+  ['returns once a pod with an intact volume reports', { agents: { 2: { server: 'down' } } }, 'guesses 1'],
+  ['returns at once in a cache', { plan: { whenEmpty: 'start' } }, 'guesses 1'],
+])('a restarted master that has only the votes of the Sentinels %s', (_, { agents, plan, afterMs }, outcome) => {
+  const election = {
+    promised: [NONE, MASTER_FILE, NONE],
+    agents: { ...agents, 1: { term: termOf(5, 1) } },
+    reportedMaster: 's1',
+    plan,
+    afterMs,
+  };
   expect(outcomeOf(false, election)).toMatch(outcome);
 });
 
@@ -116,7 +135,7 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
       'server 0, is not back',
     ],
     ['abandons that master after 30 s', { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 30_000 }, 'proves 2'],
-    ['chooses that master as soon as it is back', { promised: [MASTER_FILE, LONG_FILE] }, 'proves 0'],
+    ['chooses that master as soon as it is back', { promised: [MASTER_FILE, LONG_FILE], agents: { 0: {} } }, 'proves 0'],
     ['never starts empty by default', { promised: [WIPED, WIPED, WIPED], ...LATE }, 'no reachable server'],
     [
       'chooses the master if a power failure has torn every file',
@@ -251,7 +270,7 @@ it.each<[string, Election, string]>([
     { promised: [WIPED, LONG_FILE], agents: { 2: { server: 'loading' } }, ...LATE },
     'waiting for server 2',
   ],
-  ['chooses the last master alone', { promised: [MASTER_FILE], agents: { 1: { server: 'down' } } }, 'guesses 0'],
+  ['chooses the last master alone', { promised: [MASTER_FILE], agents: { 0: {}, 1: { server: 'down' } } }, 'guesses 0'],
   ["never chooses a single replica's file", { promised: [NONE, LONG_FILE], ...LATE }, 'waiting for servers 0 and 2'],
   ['chooses the only file once all have promised', { promised: [WIPED, WIPED, SHORT_FILE] }, 'guesses 2'],
   [
