@@ -135,7 +135,11 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
       'server 0, is not back',
     ],
     ['abandons that master after 30 s', { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 30_000 }, 'proves 2'],
-    ['chooses that master as soon as it is back', { promised: [MASTER_FILE, LONG_FILE], agents: { 0: {} } }, 'proves 0'],
+    [
+      'chooses that master as soon as it is back',
+      { promised: [MASTER_FILE, LONG_FILE], agents: { 0: {} } },
+      'proves 0',
+    ],
     ['never starts empty by default', { promised: [WIPED, WIPED, WIPED], ...LATE }, 'no reachable server'],
     [
       'chooses the master if a power failure has torn every file',
