@@ -223,9 +223,11 @@ const CONDITIONS = {
   },
   CommandRejected({ rejectedCommands }) {
     if (!rejectedCommands) return undefined;
-    const names = rejectedCommands.slice(0, MAX_LISTED_CHANGES).join(', ') || 'a command';
-    const message = `The replica has skipped ${names}, which failed there. Its data may differ from the master's.`;
-    return { reason: 'Skipped', message };
+    const names = rejectedCommands.slice(0, MAX_LISTED_CHANGES).join(', ');
+    const cause = names
+      ? `The replica has skipped ${names}, which failed there.`
+      : 'The replica has skipped a command, or its master had before its promotion.';
+    return { reason: 'Skipped', message: `${cause} Its data may differ from the master's.` };
   },
   AgentsUnreachable({ replication }) {
     if (replication?.serversWithoutAgent === undefined) return undefined;

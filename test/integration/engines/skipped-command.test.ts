@@ -5,12 +5,17 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { restarts, timesLogged } from '../topology/support/agent.js';
-import { acknowledged } from '../topology/support/master-terms.js';
+import { acknowledged, switchOver } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
-import { untilEvaluated } from '../topology/support/status.js';
+import { evaluated, untilEvaluated } from '../topology/support/status.js';
 import { SOON } from './support.js';
 
 const VALKEY = PROGRAMS.some(({ name }) => name.startsWith('valkey'));
+
+const PERSISTENCE: [string, RedisSentinelProps][] = [
+  ['an append-only file', {}],
+  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['1 1'] } }) }],
+];
 
 /** The first command creates a key without replicating that, so the second fails on every replica. */
 async function sendRejected({ view }: Rehearsal, master: string): Promise<void> {
@@ -58,28 +63,64 @@ it.for<[string, RedisSentinelProps]>([
   },
 );
 
-it.for<[string, RedisSentinelProps]>([
-  ['an append-only file', {}],
-  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['1 1'] } }) }],
-])('only one replica is repaired, once the command is no longer sent: %s', { tags: 'long' }, async ([, props]) => {
-  const { rehearsal, master } = await healthyRehearsal(props);
-  const writer = rehearsal.writer({ writers: 1, perSecond: 20 });
-  const replicas = rehearsal.servers.filter((pod) => pod !== master);
-  await sendRejected(rehearsal, master);
-  const withKey = async () => {
-    const replies = await Promise.all(replicas.map((pod) => rehearsal.view.redis(pod, 'EXISTS', 'old').catch(() => 0)));
-    return replicas.filter((_, index) => replies[index] === 1);
-  };
-  await expect.poll(withKey, { timeout: 120_000, interval: 500 }).toHaveLength(1);
-  await rehearsal.healthy();
-  await sleep(8000);
-  expect(restartsOf(rehearsal).sort()).toEqual([0, 0, 1]);
-  expect([timesLogged(rehearsal, master, 'repair-ordered'), writer.lastError]).toEqual([1, 'none']);
+it.for(PERSISTENCE)(
+  'only one replica is repaired, once the command is no longer sent: %s',
+  { tags: 'long' },
+  async ([, props]) => {
+    const { rehearsal, master } = await healthyRehearsal(props);
+    const writer = rehearsal.writer({ writers: 1, perSecond: 20 });
+    const replicas = rehearsal.servers.filter((pod) => pod !== master);
+    await sendRejected(rehearsal, master);
+    const withKey = async () => {
+      const replies = await Promise.all(
+        replicas.map((pod) => rehearsal.view.redis(pod, 'EXISTS', 'old').catch(() => 0)),
+      );
+      return replicas.filter((_, index) => replies[index] === 1);
+    };
+    await expect.poll(withKey, { timeout: 120_000, interval: 500 }).toHaveLength(1);
+    await rehearsal.healthy();
+    await sleep(8000);
+    expect(restartsOf(rehearsal).sort()).toEqual([0, 0, 1]);
+    expect([timesLogged(rehearsal, master, 'repair-ordered'), writer.lastError]).toEqual([1, 'none']);
 
-  // A switchover prefers the repaired replica, and a planned restart repairs the other.
-  const [repaired] = await withKey();
-  await rehearsal.replacePod(master);
-  expect(await rehearsal.healthy()).toBe(repaired);
-  await rehearsal.replacePod(replicas.find((pod) => pod !== repaired) as string);
-  await expect.poll(withKey, SOON).toHaveLength(2);
+    // A switchover prefers the repaired replica, and a planned restart repairs the other.
+    const [repaired] = await withKey();
+    await rehearsal.replacePod(master);
+    expect(await rehearsal.healthy()).toBe(repaired);
+    await rehearsal.replacePod(replicas.find((pod) => pod !== repaired) as string);
+    await expect.poll(withKey, SOON).toHaveLength(2);
+  },
+);
+
+it.for(PERSISTENCE)('deleting the pod of a replica repairs it: %s', { tags: 'long' }, async ([, props]) => {
+  const { rehearsal, master } = await healthyRehearsal(props);
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  await sendRejected(rehearsal, master);
+  await untilReported(rehearsal, 'RENAME');
+  await rehearsal.replacePod(replica);
+  await rehearsal.healthy();
+  expect(await rehearsal.view.redis(replica, 'EXISTS', 'old')).toBe(1);
 });
+
+it.for(PERSISTENCE)(
+  'a former master is reported and repaired if its successor has skipped a command: %s',
+  { tags: 'long' },
+  async ([, props]) => {
+    const { rehearsal, master } = await healthyRehearsal(props);
+    const [successor = '', other = ''] = rehearsal.servers.filter((pod) => pod !== master);
+    const reportedPods = async () => {
+      const { findings } = await evaluated(rehearsal);
+      const messages = findings.flatMap(({ condition, message }) => (condition === 'CommandRejected' ? message : []));
+      return rehearsal.servers.filter((pod) => messages.some((message) => message.includes(pod)));
+    };
+    await sendRejected(rehearsal, master);
+    await untilReported(rehearsal, 'RENAME');
+    await switchOver(rehearsal, master, successor);
+    await expect.poll(reportedPods, SOON).toEqual([master, other]);
+
+    await rehearsal.replacePod(master);
+    await rehearsal.healthy();
+    expect(await rehearsal.view.redis(master, 'EXISTS', 'old')).toBe(0);
+    await expect.poll(reportedPods, SOON).toEqual([other]);
+  },
+);

@@ -4,6 +4,7 @@ import type { VolumeFact } from '../state/orders.js';
 const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   incomplete: 'redis.incomplete',
   outdated: 'redis.outdated',
+  skipped: 'redis.skipped',
   'had-data': 'sentinel/had-data',
 };
 

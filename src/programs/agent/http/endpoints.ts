@@ -155,7 +155,8 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
     containerMemory: tasks.memoryLimit?.bytes,
     maxmemoryLoweredFrom: tasks.fragmentationGuard?.loweredFrom,
     settingChanges: tasks.settingsGuard.status,
-    rejectedCommands: memory.member.report?.skipped && tasks.workload?.rejected.names,
+    rejectedCommands:
+      info?.role === 'replica' && memory.member.report?.skipped ? tasks.workload?.rejected.names : undefined,
     changedUsers: info && tasks.workload?.changedUsers,
     runtimeChanges: info && tasks.workload?.runtimeChanges,
   };

@@ -130,8 +130,8 @@ export class Executor {
 
   private async setFact(fact: VolumeFact, holds: boolean): Promise<void> {
     if (fact === 'incomplete' && holds) await this.guard.beforeDiscard();
-    // `had-data` belongs to the Sentinel, so it does not block the server's start.
-    if (fact !== 'had-data') this.unwritten.add(fact);
+    // Only these flags keep an election from trusting the files, so the others do not block the server's start.
+    if (fact === 'incomplete' || fact === 'outdated') this.unwritten.add(fact);
     await this.facts.write(fact, holds);
     this.unwritten.delete(fact);
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { retry } from '../../runtime/retry.js';
 import type { AgentContext } from '../agent-context.js';
 import { remove } from '../common/files.js';
-import { pidFilePath } from '../config/paths.js';
+import { factPath, pidFilePath } from '../config/paths.js';
 import { overridePath } from '../election/override-request.js';
 import { type ContainerRun, EngineContainer } from '../engine/container.js';
 import { type SavedState, type ServerStart, StateFile } from '../engine/state-file.js';
@@ -37,8 +37,8 @@ export class Lifecycle {
   readonly sentinel: EngineContainer;
   readonly volume: DataDirectory;
   data: VolumeData = { there: false, position: NO_DATA };
-  /** Whether the previous server crashed or was killed as a replica. Either can mean that its data was wrong. */
-  hasReplicaCrashed = false;
+  /** Whether the previous server's data may be wrong, because it skipped a command, or crashed or was killed as a replica. */
+  needsFullSync = false;
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
@@ -155,8 +155,8 @@ export class Lifecycle {
     await this.recorder?.done;
     this.recorder = undefined;
     const wasReplica = this.saved.server?.loaded === true && !this.saved.memory?.seenAsMaster;
-    this.hasReplicaCrashed =
-      wasReplica && [...CRASH_STATUSES, KILLED_STATUS].includes(this.redis.lastExit()?.status ?? 0);
+    const hasCrashed = [...CRASH_STATUSES, KILLED_STATUS].includes(this.redis.lastExit()?.status ?? 0);
+    this.needsFullSync = (wasReplica && hasCrashed) || existsSync(factPath(settings.dataDir, 'skipped'));
     const status = this.exitedEarly();
     if (status !== undefined) {
       // The operator wanted to promote the data that has failed to load, and not the empty server that would start next.

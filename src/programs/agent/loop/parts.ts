@@ -42,6 +42,7 @@ export class AgentParts {
   readonly recordFile: RecordFile;
   readonly peerNetwork: PeerNetwork;
   readonly tasks: BackgroundTasks;
+  private readonly facts: VolumeFacts;
 
   /**
    * @param host the environment of the main loop
@@ -56,8 +57,14 @@ export class AgentParts {
     const { settings, plan, clock, log } = context;
     this.transport = new SocketTransport(context);
     const { servers, sentinels } = this.transport;
-    const facts = new VolumeFacts(settings.dataDir);
-    this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.isLocalConnected, filesChanged);
+    this.facts = new VolumeFacts(settings.dataDir);
+    this.lifecycle = new Lifecycle(
+      context,
+      this.facts,
+      waiting,
+      () => this.driver.peers.isLocalConnected,
+      filesChanged,
+    );
     const { redis, sentinel } = this.lifecycle;
     this.lifecycle.poll(clock.now());
     const savedMemory = this.lifecycle.loadState();
@@ -102,7 +109,7 @@ export class AgentParts {
       servers,
       orders,
       engines,
-      facts,
+      this.facts,
       results,
       this.roles,
       () => this.lifecycle.readData(),
@@ -123,7 +130,7 @@ export class AgentParts {
   /** Puts the data files in place for a start, and returns the directives that the server needs to load them. */
   private async prepareData(substitute: Substitute | undefined): Promise<string[]> {
     const { dataDir } = this.context.settings;
-    const { volume, data, hasReplicaCrashed } = this.lifecycle;
+    const { volume, data, needsFullSync } = this.lifecycle;
     const { report } = this.driver.memory.member;
     if (
       activeOverride(this.driver.observed) &&
@@ -134,7 +141,9 @@ export class AgentParts {
       const folder = await useStagedFiles(dataDir, data, report.ballot.epoch);
       if (folder) this.host.log(event('files-kept', { folder }));
     }
-    return volume.prepareStart(data, substitute, hasReplicaCrashed);
+    const directives = await volume.prepareStart(data, substitute, needsFullSync);
+    if (needsFullSync) await this.facts.write('skipped', false);
+    return directives;
   }
 
   /** Deletes the files that `recover` has staged, unless its request is still pending. */

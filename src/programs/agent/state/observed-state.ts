@@ -90,7 +90,7 @@ export interface AgentReport extends Report {
   readonly hasLeftSlowDisk?: true;
   /** See `ServerInfo.engine`. */
   readonly engine?: string;
-  /** Set if the replica has skipped a replicated command since its last full sync, so that its data may differ. */
+  /** Set if the server's data may differ from that of other servers, because one of them has skipped a replicated command. */
   readonly skipped?: 'recently' | 'earlier';
   /** The ordinal of the replica that this master's agent has chosen to restart, because that replica has skipped commands. */
   readonly repairs?: number;

@@ -104,6 +104,8 @@ export type VolumeFact =
   | 'incomplete'
   /** The data file predates the server's last full sync. */
   | 'outdated'
+  /** The server may lack a replicated command, so its next start needs a full sync. */
+  | 'skipped'
   /** The Sentinel has seen a replica in sync with a master, so the topology is not new. */
   | 'had-data';
 

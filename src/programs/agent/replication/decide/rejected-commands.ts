@@ -3,12 +3,14 @@
 // Invariant: a replica exits at such a command, unless its master is known to run the same engine and modules. Between
 // equal servers, a rejection is an engine bug or a failure that the master had too. Any application can repeat it, so an
 // exit would keep all replicas in a crash loop. Such a replica is reported instead, and is repaired later.
+//
+// Invariant: servers whose data may differ stay reported until a full sync. Neither a restart nor a promotion ends that.
 
 import { hasSickDisk } from '../../health/decide/disk-health.js';
 import type { Role } from '../../protocol/state.js';
 import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
-import { idle, type Step } from '../../state/orders.js';
+import { idle, type Order, type Step } from '../../state/orders.js';
 import { addressOf, recentReport, recentReports } from '../../state/reports.js';
 import { runningInfo } from '../../state/views.js';
 import type { LagMemory } from './lag.js';
@@ -36,7 +38,7 @@ export interface RejectionMemory {
   readonly run?: string;
   /** The last value of `ServerInfo.rejections`. */
   readonly count?: number;
-  /** The time at which the replica last skipped a command. Undefined if its data is from after that. */
+  /** The time at which the server, or the master that it has joined, last skipped a command. A full sync clears it. */
   readonly rejectedAt?: number;
   /** The last repair that this agent has ordered as master. `ordinal` is set until that replica has stopped. */
   readonly repair?: { readonly ordinal?: number; readonly at: number; readonly delayMs: number };
@@ -58,7 +60,19 @@ export function decideRejections(
   own: AgentReport | undefined,
   lag: LagMemory,
 ): Step<RejectionMemory> {
-  const memory = withRejections(observed, before);
+  const memory = withRejections(observed, before, own);
+  const isNew = memory.rejectedAt !== undefined && before.rejectedAt === undefined;
+  // A server that is configured with snapshots would otherwise resume with the same data after a restart.
+  const orders: Order[] = isNew && observed.plan.persistent ? [{ do: 'set-fact', fact: 'skipped', holds: true }] : [];
+  return { ...chooseRepair(observed, memory, own, lag), orders };
+}
+
+function chooseRepair(
+  observed: ObservedState,
+  memory: RejectionMemory,
+  own: AgentReport | undefined,
+  lag: LagMemory,
+): Step<RejectionMemory> {
   const { repair } = memory;
   const due = own?.isLeading && canSpareReplica(observed, own, lag) ? repairable(observed) : [];
   if (repair?.ordinal !== undefined) {
@@ -75,15 +89,24 @@ export function decideRejections(
   };
 }
 
-function withRejections(observed: ObservedState, before: RejectionMemory): RejectionMemory {
-  const { now, server } = observed;
-  const memory = before.run === server.run ? before : { run: server.run, repair: before.repair };
+function withRejections(observed: ObservedState, before: RejectionMemory, own?: AgentReport): RejectionMemory {
+  const { now, server, epochRecord, plan } = observed;
+  const known = before.run === server.run ? before : { run: server.run, repair: before.repair };
   const info = runningInfo(observed);
-  if (info?.rejections === undefined) return memory;
+  if (info?.rejections === undefined) return known;
+  const memory = { ...known, count: info.rejections };
+  if (info.role === 'master') {
+    const isEqual = (peer: AgentReport) => peer.hasCaughtUp && peer.term.epoch === own?.term.epoch && !peer.skipped;
+    const areAllEqual = own?.isLeading && recentReports(observed).filter(isEqual).length >= plan.servers.length - 1;
+    return areAllEqual ? { ...memory, rejectedAt: undefined } : memory;
+  }
   // The counter includes the errors of loading an AOF. That data, like any before a full sync, is about to be replaced.
-  const hasOwnData = info.role === 'master' || info.loading || info.streamOffset === undefined;
-  const rejectedAt = info.rejections > (memory.count ?? 0) ? now : memory.rejectedAt;
-  return { ...memory, count: info.rejections, rejectedAt: hasOwnData ? undefined : rejectedAt };
+  if (info.loading || info.streamOffset === undefined) return { ...memory, rejectedAt: undefined };
+  if (info.rejections > (known.count ?? 0)) return { ...memory, rejectedAt: now };
+  // Only a replica that has joined its master by a partial resync has the end of a previous replication ID.
+  const master = recentReport(observed, epochRecord?.term.master);
+  const isInherited = master?.skipped !== undefined && info.linkUp && info.previousEnd !== undefined;
+  return isInherited ? { ...memory, rejectedAt: memory.rejectedAt ?? now } : memory;
 }
 
 function canSpareReplica(observed: ObservedState, own: AgentReport, lag: LagMemory): boolean {
