@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
 /** The commit whose dist/ the upgrade tests start from until there is a release tag. */
-const BASELINE = '8de324dfa6d47bd118c7642af1e2de204a212c82';
+const BASELINE = '872c11303d3bd7ab47d3867a4bcc398f8cb5a53e';
 
 const ROOT = join(import.meta.dirname, '../..');
 

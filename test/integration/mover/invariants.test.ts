@@ -89,7 +89,7 @@ test(
     expect(await podOf(b).ask('ACL', 'USERS')).toEqual([
       'agent:local',
       'default',
-      ...Array(5).fill(expect.stringMatching(/^replica:epoch-/)),
+      ...Array(4).fill(expect.stringMatching(/^replica:epoch-/)),
     ]);
 
     await second.cutOver();

@@ -34,11 +34,6 @@ export function newLocalUser(runDir: string): string {
   return `user ${LOCAL_USER} on #${hashOf(password)} ${LOCAL_PERMISSIONS}`;
 }
 
-/** Returns the name that agents of the previous version use for `replicaUser`. They run beside this one during an upgrade. */
-function formerReplicaUser(epoch: number): string {
-  return `replica:epoch-${epoch}`;
-}
-
 /**
  * Sends REPLICAOF to the local server. It is the only code in the agent that does.
  *
@@ -71,10 +66,8 @@ export class RoleChanger {
 
   /** Whether a report has shown that the master needs another login than the one that the replica was given. */
   get isLoginOutdated(): boolean {
-    const [used, { epoch, requiredLineage, hasFormerMaster }] = [this.usedLogin, this.currentLogin()];
-    return (
-      used?.epoch === epoch && (used.requiredLineage !== requiredLineage || used.hasFormerMaster !== hasFormerMaster)
-    );
+    const { epoch, requiredLineage } = this.currentLogin();
+    return this.usedLogin?.epoch === epoch && this.usedLogin.requiredLineage !== requiredLineage;
   }
 
   setRole({ role, master, wasMaster }: Extract<Order, { do: 'set-role' }>, done: (result: OrderResult) => void): void {
@@ -86,12 +79,12 @@ export class RoleChanger {
     this.usedLogin = role.kind === 'follower' ? this.currentLogin() : undefined;
     if (role.kind === 'sealed') {
       // Deleting a user also closes its connections.
-      const dropReplicas = ['ACL', 'DELUSER', ...this.replicaUsers(lastEpoch), formerReplicaUser(lastEpoch)];
+      const dropReplicas = ['ACL', 'DELUSER', ...this.replicaUsers(lastEpoch)];
       this.send(role.staysMaster ? [dropReplicas] : [dropReplicas, ...ownLogin, this.detach(), ...demotion], done);
     } else if (role.kind === 'leader') {
       const asHead = wasMaster ? [this.detach(), DROP_CLIENTS] : [];
       // While the profile is being changed, some replicas use the epoch `any`.
-      const names = [...this.replicaUsers(role.epoch), ...this.replicaUsers('any'), formerReplicaUser(role.epoch)];
+      const names = [...this.replicaUsers(role.epoch), ...this.replicaUsers('any')];
       const users = names.map((name) => this.admitReplicas(name));
       this.send([...users, ...(role.isWritable ? [...ownLogin, ['REPLICAOF', 'NO', 'ONE']] : asHead)], done);
     } else {
@@ -122,9 +115,7 @@ export class RoleChanger {
   private login({ epoch, isHeld }: Pick<Extract<Role, { kind: 'follower' }>, 'epoch' | 'isHeld'>): Command {
     const { plan, settings, passwords } = this.context;
     const { password = 'none' } = loginOf(settings, 'replication', passwords.used);
-    const { requiredLineage, hasFormerMaster } = this.currentLogin();
-    const own = this.replicaUser(plan.strict ? epoch : 'any', requiredLineage);
-    const user = hasFormerMaster ? formerReplicaUser(epoch) : own;
+    const user = this.replicaUser(plan.strict ? epoch : 'any', this.currentLogin().requiredLineage);
     return ['CONFIG', 'SET', 'masteruser', isHeld ? HELD_USER : user, 'masterauth', password];
   }
 

@@ -89,12 +89,7 @@ export class PodIncarnation implements IncarnationHost {
     const agent = endpointOf(member, settings.agentPort);
     const path = after === undefined ? INCARNATION_PATH : `${INCARNATION_PATH}?after=${after}`;
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-    const get = (tls?: typeof agent.tls) => sendRequest(agentRequest({ ...agent, tls }, { path, signal }));
-    const response = await get(agent.tls).catch((error: Error) => {
-      // During an upgrade, an agent of the previous version replies in plaintext. This request has no signature.
-      if (!/wrong version number|packet length too long/.test(error.message)) throw error;
-      return get();
-    });
+    const response = await sendRequest(agentRequest(agent, { path, signal }));
     if (response.statusCode === 200) return parseStatus((await readJson(response)).value);
     response.resume();
     return undefined;

@@ -96,7 +96,7 @@ export interface AgentReport extends Report {
   readonly repairs?: number;
   /** Whether an operator has chosen this server as the next master. */
   readonly hasOverride?: true;
-  /** Whether the server has ACL users for the replicas of its lineage. Agents of the previous version create none. */
+  /** Always true. Without it, an agent of the previous version would make its replica log in as an older ACL user. */
   readonly admitsLineage?: true;
 }
 

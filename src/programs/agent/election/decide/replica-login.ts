@@ -7,16 +7,13 @@ export interface ReplicaLogin {
   readonly lineage?: string;
   /** The lineage that the master must have. Undefined if any master of the topology may be copied. */
   readonly requiredLineage?: string;
-  /** Whether the master's agent is of the previous version, whose users have other names. */
-  readonly hasFormerMaster?: boolean;
 }
 
 /** Returns the login that admits the local server only to a master of its own data set. */
 export function replicaLogin({ plan, epochRecord, agents }: ObservedState): ReplicaLogin {
-  const { epoch = 0, lineage, master = -1, ancestry } = epochRecord?.term ?? {};
+  const { epoch = 0, lineage, master = -1 } = epochRecord?.term ?? {};
   const report = agents.get(master)?.report;
   // A cache may start over while one server is cut off. A server that has joined without any agent's report has no lineage.
   const isShared = plan.whenEmpty !== 'start' && !(report?.isLeading && report.term.lineage === undefined);
-  const hasFormerMaster = report ? !report.admitsLineage : plan.strict && ancestry === undefined;
-  return { epoch, lineage, requiredLineage: isShared ? lineage : undefined, hasFormerMaster };
+  return { epoch, lineage, requiredLineage: isShared ? lineage : undefined };
 }
