@@ -47,7 +47,7 @@ export abstract class AgentProcess {
 
   /** The reason that each decision rule gave in the agent's latest decision, by rule name. */
   get why(): Readonly<Record<string, string>> {
-    return this.driver.decision?.why ?? {};
+    return Object.fromEntries(this.driver.decision?.why ?? []);
   }
 
   changed(): void {

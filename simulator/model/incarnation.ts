@@ -44,7 +44,7 @@ export function requestAgent<Reply>({ events, network }: SimulationEnvironment, 
  * fetches the other agents' records by long polling.
  */
 export class SimulatedIncarnation implements IncarnationHost {
-  readonly mayReceive = true;
+  readonly imports = { mayReceive: true };
   readonly stored?: IncarnationRecord;
   private readonly longPolls = new Set<(isExpired: boolean) => void>();
   private writtenAt = 0;

@@ -226,7 +226,7 @@ export class Agent implements DriverHost {
       this.counters.role(freshInfo(seen, observed.now - MAX_OBSERVATION_AGE_MS)?.role);
     }
     this.parts.guard.review();
-    if (this.memory.member.report) this.parts.receivedRecorder.update(observed, this.memory.member.report);
+    if (this.memory.member.report) this.parts.receivedRecorder.update(this.memory.member.report);
     this.whenDecided();
   }
 

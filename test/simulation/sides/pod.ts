@@ -60,10 +60,12 @@ export class Pod {
     const { address } = this;
     this.plan = { ...TEMPLATE.plan, ordinal, me: address, nearest: address, servers: addresses, sentinels: addresses };
     const host = {
-      mayReceive: setting !== 'nothing' && setting !== 'standbyOf: none',
-      mayRestore: true,
-      isSite: setting === 'standbyOf',
-      isFormerSite: setting === 'standbyOf: none',
+      imports: {
+        mayReceive: setting !== 'nothing' && setting !== 'standbyOf: none',
+        mayRestore: true,
+        isSite: setting === 'standbyOf',
+        isFormerSite: setting === 'standbyOf: none',
+      },
       stored: volume.record,
       randomId: () => around.newId(),
       fetch: () => {},

@@ -1,5 +1,4 @@
-import type { ServerConnections } from '../connections/server-connections.js';
-import type { ObservedState } from '../state/observed-state.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { mayServeReads } from './decide/reads.js';
 
 const SETTING = 'replica-serve-stale-data';
@@ -14,18 +13,18 @@ export class ReadAdmission {
 
   /** @param isElected returns whether the server is the master or the head */
   constructor(
-    private readonly servers: ServerConnections,
-    private readonly observed: ObservedState,
+    private readonly context: TaskContext,
     private readonly isElected: () => boolean,
   ) {}
 
   /** Changes the setting if necessary. No timer is needed, because a change in the server's INFO wakes the agent. */
   tick(): number {
-    const { server, plan } = this.observed;
-    const mayServe = mayServeReads(this.observed, this.isElected());
-    const link = this.servers.link(plan.me);
+    const { observed, transport } = this.context;
+    const { server } = observed;
+    const mayServe = mayServeReads(observed, this.isElected());
+    const link = transport.localServer;
     const isSent = this.sent?.run === server.run && this.sent?.mayServe === mayServe;
-    if (mayServe === undefined || isSent || link?.connectedSince === undefined) return Infinity;
+    if (mayServe === undefined || isSent || !link) return Infinity;
     this.sent = { run: server.run, mayServe };
     link.ask(['CONFIG', 'SET', SETTING, mayServe ? 'yes' : 'no'], ({ kind }) => {
       if (kind !== 'reply') this.sent = undefined;

@@ -2,11 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CliLogin } from '../../../contract/cli-login.js';
+import type { Endpoint } from '../../../redis/endpoint.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import { remove, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { listedUsers } from '../secrets/accounts.js';
+import { tlsOptions } from '../health/connections.js';
+import { listedUsers, loginOf } from '../secrets/accounts.js';
 import { Passwords, readSecret } from '../secrets/passwords.js';
 import { internalEndpointOf } from '../tls/endpoints.js';
 
@@ -57,8 +59,15 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
   throw new Error(`User '${user}' cannot log in. Use one of: ${validUsers.join(', ')}.`);
 }
 
+/** Returns the address and login with which a subcommand reaches its pod's server or Sentinel. */
+export function localEndpoint(settings: AgentSettings, part: Target, user: 'agent' | 'diagnostics'): Endpoint {
+  const port = part === 'redis' ? settings.redisPort : settings.sentinelPort;
+  const login = loginOf(settings, user, topologyPassword(settings, part));
+  return { host: settings.local, port, tls: tlsOptions(settings), ...login };
+}
+
 /** Returns the password that the pod logs in with. During a rotation, the Secret may hold a different one. */
-export function topologyPassword(
+function topologyPassword(
   { passwordFile, sentinelPassword, passwordsDir }: AgentSettings,
   part: Target,
 ): string | undefined {

@@ -15,9 +15,8 @@ import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
-import { tlsOptions } from '../health/connections.js';
-import { listedUsers, loginOf } from '../secrets/accounts.js';
-import { topologyPassword } from './cli-login.js';
+import { listedUsers } from '../secrets/accounts.js';
+import { localEndpoint } from './cli-login.js';
 
 /** The timeout of each command. A server that is blocked by slow commands replies only between them. */
 const COMMAND_TIMEOUT_MS = 8000;
@@ -55,13 +54,7 @@ export async function collectEvidence(settings: AgentSettings, scanMs: number): 
 }
 
 async function connected<T>(settings: AgentSettings, part: 'redis' | 'sentinel', read: (send: Send) => Promise<T>) {
-  const endpoint = {
-    host: settings.local,
-    port: part === 'redis' ? settings.redisPort : settings.sentinelPort,
-    tls: tlsOptions(settings),
-    connectTimeoutMs: COMMAND_TIMEOUT_MS,
-    ...loginOf(settings, 'diagnostics', topologyPassword(settings, part)),
-  };
+  const endpoint = { ...localEndpoint(settings, part, 'diagnostics'), connectTimeoutMs: COMMAND_TIMEOUT_MS };
   const connection = Connection.open(endpoint, { limits: AGENT_LIMITS, setup: [['CLIENT', 'SETNAME', 'diagnose']] });
   try {
     return await read(async (...command) => {

@@ -5,20 +5,15 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ElectionResult } from '../../../contract/recovery.js';
 import { saveDump } from '../../replication/receiving-topology.js';
-import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { remove, replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { whyNotForce } from '../election/decide/forced-promotion.js';
 import { overridePath, storeOverride } from '../election/override-request.js';
 import { isRelated } from '../protocol/rules.js';
-import { loginOf } from '../secrets/accounts.js';
-import { readCertificate } from '../secrets/certificate.js';
-import { Passwords, readSecret } from '../secrets/passwords.js';
-import { certificateRequirements, TlsStore } from '../secrets/tls-store.js';
 import type { AgentReport } from '../state/observed-state.js';
 import type { SalvagePlan } from '../storage/salvage-plan.js';
 import { removeStagedFiles, stageFiles } from '../storage/staged-files.js';
-import { endpointResolver } from '../tls/endpoints.js';
+import { localEndpoint } from './cli-login.js';
 import {
   AGENT_POLL_MS,
   describeVolume,
@@ -62,7 +57,7 @@ export async function restoreCopy(settings: AgentSettings, options: ReadOptions)
   const agent = await observeAgent(settings);
   const copy = await readableParts(settings, options);
   // Only files are kept, and the last snapshot may be old.
-  if (settings.snapshots && agent.info?.keys && !(await saveDump(localEndpoint(settings))))
+  if (settings.snapshots && agent.info?.keys && !(await saveDump(localEndpoint(settings, 'redis', 'agent'))))
     throw refusal('the server could not save its current data. Free space on its volume.');
   return requestOverride(settings, agent, copy, false);
 }
@@ -187,16 +182,4 @@ async function waitFor(settings: AgentSettings, isDone: (agent: LocalAgent) => b
     if (performance.now() > deadline) throw refusal('the agent has not accepted the request. See its log.');
     await sleep(AGENT_POLL_MS);
   }
-}
-
-/** Returns the address and login with which the running agent reaches its server. */
-function localEndpoint(settings: AgentSettings) {
-  const { tls, runDir, local, passwordFile, passwordsDir, redisPort } = settings;
-  const addresses = readSavedAddresses(settings);
-  const { value, fault } = tls ? readCertificate(tls.dir, certificateRequirements(settings, tls)) : {};
-  if (!addresses || fault) throw refusal(`${fault ?? 'the agent is starting'}.`);
-  const store = tls && value && new TlsStore({ tls, runDir, local }, value);
-  const passwords = passwordFile === undefined ? undefined : Passwords.load(passwordsDir, readSecret(passwordFile));
-  const address = endpointResolver(settings, store, addresses)(local, redisPort);
-  return { ...address, ...loginOf(settings, 'agent', passwords?.used) };
 }

@@ -1,5 +1,6 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../../runtime/settings.js';
+import type { ImportSettings } from '../state/observed-state.js';
 
 export type EngineProgram = 'redis' | 'valkey';
 
@@ -43,17 +44,7 @@ export interface AgentSettings extends Policy {
   readonly persistent: boolean;
   /** Whether the data is persisted as RDB snapshots instead of an AOF. */
   readonly snapshots: boolean;
-  /**
-   * Whether the topology expects data from a migration, a restore or an active site. A pod with an empty volume may
-   * then wait for that data instead of starting empty. Ignored if the volume is already in use.
-   */
-  readonly mayReceive: boolean;
-  /** Whether the topology has backups, so that `cdkrs restore` may replace its data. */
-  readonly mayRestore: boolean;
-  /** Whether the topology is one of two disaster recovery sites, that is, `standbyOf` names another topology. */
-  readonly isSite: boolean;
-  /** Whether the topology sets `standbyOf: none`, which marks it as a former disaster recovery site. */
-  readonly isFormerSite: boolean;
+  readonly imports: ImportSettings;
   /** The memory that the topology's configuration assigns to the server's container, in bytes. */
   readonly memory: number;
   /**
@@ -120,6 +111,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
   const servers = read.hosts('SERVERS');
   const sentinels = read.hosts('SENTINELS');
   const persistent = read.oneOf('PERSISTENT', ['yes', 'snapshots', 'no']);
+  const isYes = (name: string) => read.has(name) && read.oneOf(name, ['yes', 'no']) === 'yes';
   const requireOwnHost = (name: string, hosts: readonly string[]) => {
     if (hosts.length === 0 || ordinal < hosts.length) return;
     read.problems.push(
@@ -160,10 +152,12 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
       .split(/\s+/),
     persistent: persistent !== 'no',
     snapshots: persistent === 'snapshots',
-    isSite: read.has('STANDBY') && read.oneOf('STANDBY', ['yes', 'no']) === 'yes',
-    isFormerSite: read.optional('STANDBY') === 'no',
-    mayRestore: read.has('RESTORE') && read.oneOf('RESTORE', ['yes', 'no']) === 'yes',
-    mayReceive: read.has('RECEIVE') && read.oneOf('RECEIVE', ['yes', 'no']) === 'yes',
+    imports: {
+      isSite: isYes('STANDBY'),
+      isFormerSite: read.optional('STANDBY') === 'no',
+      mayRestore: isYes('RESTORE'),
+      mayReceive: isYes('RECEIVE'),
+    },
     memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
     passwordFile: read.passwordFile('PASSWORD_FILE'),
     sentinelPassword: sentinelPassword(read),

@@ -1,4 +1,5 @@
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
+import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MemberAddress, PodConfig } from '../state/observed-state.js';
 import type {
@@ -10,6 +11,7 @@ import type {
   PeerConnectionEvents,
   Transport,
 } from './drive/transport.js';
+import type { Link } from './link.js';
 import type { RespQuery } from './resp-connection.js';
 import { SentinelConnections } from './sentinel-connections.js';
 import { ServerConnections, serverQueries } from './server-connections.js';
@@ -21,6 +23,18 @@ export class SocketTransport implements Transport<RespQuery> {
   constructor(private readonly context: AgentContext) {
     this.servers = new ServerConnections(context);
     this.sentinels = new SentinelConnections(context);
+  }
+
+  /** The open connection to the pod's own server. It also works if the server accepts no new ones. */
+  get localServer(): Link | undefined {
+    const link = this.servers.link(this.context.plan.me);
+    return link?.connectedSince === undefined ? undefined : link;
+  }
+
+  /** Sends `SENTINEL SUBCOMMAND MASTER_NAME` to the nearest Sentinel. Returns null if that fails. */
+  async askSentinel(subcommand: 'MASTER' | 'REPLICAS' | 'SENTINELS'): Promise<Reply> {
+    const { plan, settings } = this.context;
+    return (await this.sentinels.link(plan.nearest)?.replyTo(['SENTINEL', subcommand, settings.masterName])) ?? null;
   }
 
   toServer(

@@ -2,16 +2,14 @@ import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
 import type { OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
-import type { AgentContext } from '../agent-context.js';
-import type { MutableSentinelState } from '../connections/drive/transport.js';
 import { AGENT_LIMITS, type Link, REQUEST_TIMEOUT_MS } from '../connections/link.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { loginOf } from '../secrets/accounts.js';
 import { type MountedPassword, type Passwords, readSecret } from '../secrets/passwords.js';
 import { isMemberSentinel, isMemberServer } from '../sentinel/membership.js';
 import type { SentinelOrders } from '../sentinel/sentinel-orders.js';
 import { type AgentEvent, errorEvent } from '../state/events.js';
-import type { MemberAddress, PasswordProcess, PodConfig } from '../state/observed-state.js';
+import type { PasswordProcess, PodConfig } from '../state/observed-state.js';
 import type { PasswordStepName } from './decide/password.js';
 import { PasswordDriver, type PasswordHost, type PasswordReply } from './drive/password.js';
 
@@ -26,7 +24,7 @@ export interface RotatablePassword {
 }
 
 /** Lists the topology's distinct passwords: none, one or two. */
-export function rotatablePasswords({ settings, passwords, sentinelPasswords }: AgentContext): RotatablePassword[] {
+export function rotatablePasswords({ settings, passwords, sentinelPasswords }: TaskContext): RotatablePassword[] {
   const { passwordFile, sentinelPassword } = settings;
   const isShared = sentinelPassword === 'same';
   const rotatable: RotatablePassword[] = [];
@@ -47,10 +45,8 @@ export class PasswordRotation implements PasswordHost {
   private readonly driver = new PasswordDriver(this);
 
   constructor(
-    private readonly context: AgentContext,
+    private readonly context: TaskContext,
     private readonly rotated: RotatablePassword,
-    private readonly transport: SocketTransport,
-    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
     private readonly sentinelOrders: SentinelOrders,
   ) {}
 
@@ -112,7 +108,7 @@ export class PasswordRotation implements PasswordHost {
   }
 
   apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void {
-    const link = linkTo(this.transport, this.plan, part);
+    const link = linkTo(this.context, part);
     const commands = this.commands(part, step);
     if (link && commands.length > 0) void link.runAll(commands).then(done);
     else done(link !== undefined);
@@ -143,9 +139,9 @@ export class PasswordRotation implements PasswordHost {
   }
 
   askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
-    const { plan, settings } = this.context;
+    const { plan, settings, observed } = this.context;
     const { of } = this.rotated;
-    const master = this.seen.get(plan.nearest)?.view?.master;
+    const master = observed.sentinels.get(plan.nearest)?.view?.master;
     const servers = of === 'sentinels' ? [] : plan.servers;
     const sentinels = of === 'servers' ? [] : plan.sentinels;
     const ask = async (host: string, port: number, isMaster: boolean): Promise<PasswordReply> => {
@@ -159,8 +155,8 @@ export class PasswordRotation implements PasswordHost {
   }
 
   askMaster(password: string, done: (kind: OutcomeKind) => void): void {
-    const { plan, settings } = this.context;
-    const master = this.seen.get(plan.nearest)?.view?.master;
+    const { plan, settings, observed } = this.context;
+    const master = observed.sentinels.get(plan.nearest)?.view?.master;
     if (master === undefined) done('silent');
     else void this.ping(master, settings.redisPort, password).then(done);
   }
@@ -171,24 +167,17 @@ export class PasswordRotation implements PasswordHost {
     return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
   }
 
-  askSeesPeerDown(done: (seesDown: boolean) => void): void {
-    const link = linkTo(this.transport, this.plan, 'sentinel');
-    if (!link || !this.plan.hasSentinel) {
-      done(false);
-      return;
-    }
-    const { masterName } = this.context.settings;
-    const flags = async (what: string, read: typeof sentinelPeers) => {
-      const reply = await link.replyTo(['SENTINEL', what, masterName]);
-      return read(reply ?? null).flatMap((peer) => peer.flags);
-    };
+  async askSeesPeerDown(done: (seesDown: boolean) => void): Promise<void> {
+    const { context } = this;
+    const ask = context.transport.askSentinel.bind(context.transport);
+    const [master, replicas, sentinels] = await Promise.all([ask('MASTER'), ask('REPLICAS'), ask('SENTINELS')]);
     // The survey covers only members, and reconnecting cannot help with a foreign peer that has left.
-    const all = [
-      flags('MASTER', (reply) => [viewOf(reply).master]),
-      flags('REPLICAS', (reply) => replicaPeers(reply).filter((peer) => isMemberServer(this.context, peer))),
-      flags('SENTINELS', (reply) => sentinelPeers(reply).filter((peer) => isMemberSentinel(this.context, peer))),
+    const members = [
+      viewOf(master).master,
+      ...replicaPeers(replicas).filter((peer) => isMemberServer(context, peer)),
+      ...sentinelPeers(sentinels).filter((peer) => isMemberSentinel(context, peer)),
     ];
-    void Promise.all(all).then((flagLists) => done(flagLists.flat().includes('s_down')));
+    done(context.plan.hasSentinel && members.some(({ flags }) => flags.includes('s_down')));
   }
 }
 
@@ -196,10 +185,6 @@ export function processesOf({ hasServer, hasSentinel }: PodConfig): PasswordProc
   return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
 }
 
-export function linkTo(
-  { servers, sentinels }: SocketTransport,
-  plan: PodConfig,
-  part: PasswordProcess,
-): Link | undefined {
-  return part === 'server' ? servers.link(plan.me) : sentinels.link(plan.nearest);
+export function linkTo({ transport, plan }: TaskContext, part: PasswordProcess): Link | undefined {
+  return part === 'server' ? transport.servers.link(plan.me) : transport.sentinels.link(plan.nearest);
 }

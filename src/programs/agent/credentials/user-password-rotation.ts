@@ -1,8 +1,6 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
-import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../common/periodic.js';
-import type { SocketTransport } from '../connections/transport.js';
-import type { Accounts } from '../secrets/accounts.js';
+import type { TaskContext } from '../connections/task-context.js';
 import type { UserPasswords } from '../secrets/user-passwords.js';
 import { errorEvent, event } from '../state/events.js';
 import type { PasswordProcess } from '../state/observed-state.js';
@@ -20,10 +18,8 @@ export class UserPasswordRotation {
   private readonly faults = new Map<string, string | undefined>();
 
   constructor(
-    private readonly context: AgentContext,
+    private readonly context: TaskContext,
     private readonly userPasswords: UserPasswords,
-    private readonly accounts: Accounts,
-    private readonly transport: SocketTransport,
   ) {
     this.poll();
   }
@@ -81,11 +77,12 @@ export class UserPasswordRotation {
 
   /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
   private apply(part: PasswordProcess): void {
-    const link = linkTo(this.transport, this.context.plan, part);
+    const { accounts } = this.context;
+    const link = linkTo(this.context, part);
     for (const user of this.pending[part]) {
-      const command = this.accounts.userPasswordCommand(user);
+      const command = accounts.userPasswordCommand(user);
       void link?.request(command).then(({ kind }) => {
-        if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
+        if (kind === 'reply' && command.join() === accounts.userPasswordCommand(user).join())
           this.pending[part].delete(user);
       });
     }

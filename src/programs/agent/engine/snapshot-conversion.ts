@@ -1,6 +1,6 @@
-import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../common/periodic.js';
-import type { ServerConnections } from '../connections/server-connections.js';
+import type { TaskContext } from '../connections/task-context.js';
+import { runningInfo } from '../state/views.js';
 import type { DataDirectory } from '../storage/volume.js';
 
 const CHECK_INTERVAL_MS = 2000;
@@ -14,25 +14,23 @@ const COMMAND_TIMEOUT_MS = 2000;
 export class SnapshotConversion {
   private readonly checks = new Periodic(CHECK_INTERVAL_MS);
 
-  /** @param isLoaded returns whether the local server is running and has loaded its data */
   constructor(
-    private readonly context: AgentContext,
+    private readonly context: TaskContext,
     private readonly volume: DataDirectory,
-    private readonly servers: ServerConnections,
-    private readonly isLoaded: () => boolean,
     /** Runs a job after all earlier writes to the volume, and before any later start of the server. */
     private readonly enqueue: (job: () => Promise<void>) => void,
   ) {}
 
   /** Performs the next step if one is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (this.checks.startIfDue(now) && this.isLoaded() && this.volume.isConverting) void this.advance();
+    const isLoaded = runningInfo(this.context.observed)?.loading === false;
+    if (this.checks.startIfDue(now) && isLoaded && this.volume.isConverting) void this.advance();
     return this.checks.due;
   }
 
   private async advance(): Promise<void> {
     const { context, volume } = this;
-    const link = this.servers.link(context.plan.me);
+    const link = context.transport.localServer;
     // The server refuses this command while it is saving, which is harmless.
     if (!volume.hasSnapshot) await link?.request(['BGSAVE'], COMMAND_TIMEOUT_MS);
     else if (await link?.replyTo(['CONFIG', 'SET', 'appendonly', 'no'], COMMAND_TIMEOUT_MS))

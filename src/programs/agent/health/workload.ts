@@ -5,14 +5,13 @@ import { type Info, parseInfo } from '../../../redis/info.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
 import { describe, type Failure, isList } from '../../../redis/outcome.js';
 import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
-import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../common/periodic.js';
 import { Link } from '../connections/link.js';
-import { type ServerConnections, serverLink } from '../connections/server-connections.js';
+import { serverLink } from '../connections/server-connections.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { listedUsers } from '../secrets/accounts.js';
 import { readRuntimeChanges } from '../settings/runtime-changes.js';
 import { errorEvent, event } from '../state/events.js';
-import type { EngineProcess } from '../state/observed-state.js';
 import { RejectedCommands } from './rejected-commands.js';
 import { READING_INTERVAL_MS, WorkloadHistory } from './workload-history.js';
 
@@ -48,9 +47,7 @@ export class WorkloadMonitor {
 
   /** @param shouldAcceptWrites whether the server is a master whose writes the agent has not paused */
   constructor(
-    private readonly context: AgentContext,
-    private readonly servers: ServerConnections,
-    private readonly server: EngineProcess,
+    private readonly context: TaskContext,
     private readonly shouldAcceptWrites: () => boolean,
   ) {}
 
@@ -59,11 +56,12 @@ export class WorkloadMonitor {
     // A new connection wakes the agent, so no timer is needed until then.
     if (!this.link) return Infinity;
     // The first reading of a process is the baseline for runtime changes, so it must precede the applications.
-    if (this.run !== this.server.run) {
+    const { run } = this.context.observed.server;
+    if (this.run !== run) {
       this.readings.makeDue();
       this.rejected = new RejectedCommands();
     }
-    this.run = this.server.run;
+    this.run = run;
     if (this.readings.startIfDue(now)) void this.read();
     return this.readings.due;
   }
@@ -79,14 +77,12 @@ export class WorkloadMonitor {
     return this.refreshing;
   }
 
-  /** The agent's open connection, which also works if the server accepts no new ones. */
   private get link(): Link | undefined {
-    const link = this.servers.link(this.context.plan.me);
-    return link?.connectedSince === undefined ? undefined : link;
+    return this.context.transport.localServer;
   }
 
   private async read(): Promise<void> {
-    const outcome = this.link && (await this.link.request(['INFO', ...WORKLOAD_SECTIONS], TEST_WRITE_TIMEOUT_MS));
+    const outcome = await this.link?.request(['INFO', ...WORKLOAD_SECTIONS], TEST_WRITE_TIMEOUT_MS);
     if (outcome?.kind !== 'reply') return;
     const info = parseInfo(String(outcome.reply));
     const workload = workloadIn(info);
@@ -100,10 +96,11 @@ export class WorkloadMonitor {
   }
 
   private async readChanges(): Promise<void> {
-    const { link, server, context } = this;
-    if (!link || server.run === undefined) return;
+    const { link, context } = this;
+    const { run } = context.observed.server;
+    if (!link || run === undefined) return;
     try {
-      this.runtimeChanges = await readRuntimeChanges(link, context.settings.runDir, server.run);
+      this.runtimeChanges = await readRuntimeChanges(link, context.settings.runDir, run);
     } catch (error) {
       context.log(errorEvent(`volume: ${(error as Error).message}`));
     }

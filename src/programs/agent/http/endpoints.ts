@@ -109,7 +109,7 @@ export function createEndpoints(
         switchovers: memory.switchover.results,
         electedWith: agent.electedWith,
         isCandidate: awaitsElection(memory),
-        why: { ...why, password, staleVotes: agent.tasks.staleEntries?.why },
+        why: { ...Object.fromEntries(why ?? []), password, staleVotes: agent.tasks.staleEntries?.why },
         transition,
         ...(listeners.length > 0 && {
           listeners: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),

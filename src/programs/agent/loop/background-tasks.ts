@@ -1,10 +1,9 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
-import type { AgentContext } from '../agent-context.js';
 import { ReadAdmission } from '../clients/read-admission.js';
 import { RelayAccessWriter } from '../clients/relay-access.js';
 import type { RespQuery } from '../connections/resp-connection.js';
 import { sentinelEvents } from '../connections/subscription.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { ExporterPasswords } from '../credentials/exporter-passwords.js';
 import { PasswordRotation, rotatablePasswords } from '../credentials/password-rotation.js';
 import { UserPasswordRotation } from '../credentials/user-password-rotation.js';
@@ -40,7 +39,6 @@ interface PeriodicTask {
 /** The parts of the agent that the tasks use. */
 interface TaskDependencies {
   readonly driver: Driver<RespQuery>;
-  readonly transport: SocketTransport;
   readonly lifecycle: Lifecycle;
   readonly executor: Executor;
   readonly sentinelOrders: SentinelOrders;
@@ -70,57 +68,45 @@ export class BackgroundTasks implements PeriodicTask {
   private readonly driver: Driver<RespQuery>;
   private readonly tasks: readonly PeriodicTask[];
 
-  constructor(context: AgentContext, parts: TaskDependencies) {
-    const { settings, plan, tlsStore, userPasswords, accounts, passwords, sentinelPasswords, log } = context;
-    const { driver, transport, lifecycle, executor, sentinelOrders } = parts;
-    const { redis, sentinel, volume } = lifecycle;
-    const { servers } = transport;
-    const { peers } = driver;
+  constructor(context: TaskContext, parts: TaskDependencies) {
+    const { settings, plan, tlsStore, userPasswords, passwords, sentinelPasswords, transport, log } = context;
+    const { driver, lifecycle, executor, sentinelOrders } = parts;
+    const { redis, volume } = lifecycle;
     this.driver = driver;
     this.passwordRotations = rotatablePasswords(context).map(
-      (password) => new PasswordRotation(context, password, transport, peers.sentinels, sentinelOrders),
+      (password) => new PasswordRotation(context, password, sentinelOrders),
     );
-    const sentinelRuns = () => sentinel.process.state === 'running';
     const requestRestartFor =
       (task: string): RequestRestart =>
       (reason, seenAt) =>
         driver.requestRestart(task, reason, seenAt);
-    this.renewal =
-      tlsStore && new CertificateRenewal(context, tlsStore, transport, sentinelRuns, requestRestartFor('tls'));
-    this.userPasswordRotation = userPasswords && new UserPasswordRotation(context, userPasswords, accounts, transport);
-    if (plan.hasSentinel) {
-      const entries = new LocalSentinelEntries(context, transport, sentinelRuns, requestRestartFor('entries'));
-      this.staleEntries = new StaleEntriesDriver(entries);
-    }
+    this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, requestRestartFor('tls'));
+    this.userPasswordRotation = userPasswords && new UserPasswordRotation(context, userPasswords);
+    if (plan.hasSentinel)
+      this.staleEntries = new StaleEntriesDriver(new LocalSentinelEntries(context, requestRestartFor('entries')));
     if (plan.hasServer) {
-      this.clockSkew = new ClockSkewMonitor(context, servers);
+      this.clockSkew = new ClockSkewMonitor(context, transport.servers);
       this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
-      this.fragmentationGuard = new FragmentationGuard(context, servers, redis.process, () =>
-        runningInfo(driver.observed),
-      );
-      this.workload = new WorkloadMonitor(context, servers, redis.process, () => this.shouldAcceptWrites);
+      this.fragmentationGuard = new FragmentationGuard(context);
+      this.workload = new WorkloadMonitor(context, () => this.shouldAcceptWrites);
     }
-    this.settingsGuard = new SettingsGuard(context, transport, {
-      lastView: () => peers.sentinels.get(plan.nearest)?.view,
+    this.settingsGuard = new SettingsGuard(context, {
       requestRestart: requestRestartFor('settings'),
       downAfter: () => (driver.memory.downAfter.isConfirmed ? driver.memory.downAfter.ms : undefined),
-      restoreDownAfter: () => driver.reapply('down-after'),
       wasWritable: () => {
         if (runningInfo(driver.observed)?.role === 'replica') driver.observed.divergedRun = driver.observed.server.run;
       },
       followerRole: () => {
-        const {
-          report,
-          role: { role, pending },
-        } = driver.memory.member;
+        const { report } = driver.memory.member;
+        const { role, pending } = driver.memory.member.role;
         return report?.hasCaughtUp && pending === undefined && role?.kind === 'follower' ? role : undefined;
       },
-      restoreRole: () => driver.reapply('role'),
+      reapply: (control) => driver.reapply(control),
       overridesAof: () => volume.isConverting || this.mayLackData,
       log: parts.log,
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
-      sentinelEvents(context, () => peers.expireNearest()),
+      sentinelEvents(context, () => driver.peers.expireNearest()),
       ...this.passwordRotations,
       this.userPasswordRotation,
       new ExporterPasswords(settings, passwords, sentinelPasswords, log),
@@ -129,23 +115,16 @@ export class BackgroundTasks implements PeriodicTask {
       this.staleEntries,
       this.clockSkew,
       this.memoryLimit,
-      plan.hasServer && new Defragmentation(context, servers, redis.process),
+      plan.hasServer && new Defragmentation(context),
       this.fragmentationGuard,
       this.workload,
       plan.hasServer && new ExitWatch(redis, settings.memory, () => driver.memory.saved.seenAsMaster),
       this.settingsGuard,
-      plan.hasServer &&
-        new ReadAdmission(servers, driver.observed, () => driver.memory.member.role.role?.kind === 'leader'),
+      plan.hasServer && new ReadAdmission(context, () => driver.memory.member.role.role?.kind === 'leader'),
       settings.snapshots &&
-        new SnapshotConversion(
-          context,
-          volume,
-          servers,
-          () => runningInfo(driver.observed)?.loading === false,
-          (job) => executor.enqueueWrite('convert-data', job),
-        ),
+        new SnapshotConversion(context, volume, (job) => executor.enqueueWrite('convert-data', job)),
       hasAddressChanged(settings.runDir) &&
-        new AddressRepair(context, transport, {
+        new AddressRepair(context, {
           isChangingMaster: () => this.isChangingMaster,
           requestRestart: requestRestartFor('addresses'),
           reapplyRole: () => driver.reapply('role'),

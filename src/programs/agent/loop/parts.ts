@@ -95,7 +95,8 @@ export class AgentParts {
     this.restartSnapshot = new RestartSnapshot(context, servers, this.lifecycle);
     this.promotionRequest = new PromotionRequest(settings.runDir, log);
     this.overrideRequest = new OverrideRequest(settings, log, () => this.dropStagedFiles());
-    this.receivedRecorder = new ReceivedRecorder(context, servers);
+    const taskContext = { ...context, transport: this.transport, observed: this.driver.observed };
+    this.receivedRecorder = new ReceivedRecorder(taskContext);
     this.guard = new DataGuard({
       dataDir: settings.dataDir,
       snapshots: settings.snapshots,
@@ -117,9 +118,8 @@ export class AgentParts {
       this.restartSnapshot,
       this.guard,
     );
-    this.tasks = new BackgroundTasks(context, {
+    this.tasks = new BackgroundTasks(taskContext, {
       driver: this.driver,
-      transport: this.transport,
       lifecycle: this.lifecycle,
       executor: this.executor,
       sentinelOrders: orders,

@@ -1,8 +1,7 @@
 import { serverInfo } from '../../../redis/info.js';
 import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
-import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../common/periodic.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { event } from '../state/events.js';
 import type { MemberAddress, RequestRestart, ServerInfo } from '../state/observed-state.js';
 import { type AddressRepairMemory, decideAddressRepair, type FormerAddressUse } from './decide/address-change.js';
@@ -31,8 +30,7 @@ export class AddressRepair {
   private isRunning = false;
 
   constructor(
-    private readonly context: AgentContext,
-    private readonly transport: SocketTransport,
+    private readonly context: TaskContext,
     private readonly hooks: AddressRepairHooks,
   ) {}
 
@@ -47,8 +45,8 @@ export class AddressRepair {
   }
 
   private async repair(): Promise<void> {
-    const { settings, plan, clock, log } = this.context;
-    const own = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
+    const { settings, plan, clock, log, transport } = this.context;
+    const own = transport.localServer;
     // With TLS the server announces its name, which does not change.
     if (!settings.tls) await own?.replyTo(['CONFIG', 'SET', 'replica-announce-ip', plan.me]);
     const seenAt = clock.now();
@@ -87,12 +85,11 @@ export class AddressRepair {
   }
 
   private async observeSentinel() {
-    const { settings, plan, memberNames } = this.context;
+    const { settings, plan, memberNames, transport } = this.context;
     if (!plan.hasSentinel) return undefined;
-    const link = this.transport.sentinels.link(plan.nearest);
-    const view = await link?.replyTo(['SENTINEL', 'MASTER', settings.masterName]);
-    const replicas = await link?.replyTo(['SENTINEL', 'REPLICAS', settings.masterName]);
-    if (view === undefined || replicas === undefined) return undefined;
+    const view = await transport.askSentinel('MASTER');
+    const replicas = await transport.askSentinel('REPLICAS');
+    if (!view || !replicas) return undefined;
     const { host } = viewOf(view).master;
     return {
       master: memberNames.canonical(host),
@@ -102,7 +99,7 @@ export class AddressRepair {
   }
 
   private async info(server: MemberAddress): Promise<ServerInfo | undefined> {
-    const reply = await this.transport.servers.link(server)?.replyTo(['INFO', 'replication', 'persistence']);
+    const reply = await this.context.transport.servers.link(server)?.replyTo(['INFO', 'replication', 'persistence']);
     return typeof reply === 'string' ? serverInfo(reply) : undefined;
   }
 }

@@ -5,7 +5,7 @@ import type { AgentContext } from '../agent-context.js';
 import { readText } from '../common/files.js';
 import type { ActivePasswords } from '../config/config-files.js';
 import { errorEvent } from '../state/events.js';
-import type { MemberAddress } from '../state/observed-state.js';
+import type { ImportSettings, MemberAddress } from '../state/observed-state.js';
 import { FAILED_SAVE_DELAY_MS } from '../state/orders.js';
 import { formatChecked, readStateFile } from '../storage/durable-files.js';
 import { incarnationPath, writeIncarnation } from '../storage/incarnation-file.js';
@@ -36,10 +36,7 @@ export function readIncarnation(dataDir: string): IncarnationRecord | undefined 
  * over HTTP.
  */
 export class PodIncarnation implements IncarnationHost {
-  readonly mayReceive: boolean;
-  readonly mayRestore: boolean;
-  readonly isSite: boolean;
-  readonly isFormerSite: boolean;
+  readonly imports: ImportSettings;
   readonly stored?: IncarnationRecord;
 
   /**
@@ -50,10 +47,7 @@ export class PodIncarnation implements IncarnationHost {
     private readonly context: AgentContext,
     private readonly enqueue: (job: () => Promise<void>) => void,
   ) {
-    this.mayReceive = context.settings.mayReceive;
-    this.mayRestore = context.settings.mayRestore;
-    this.isSite = context.settings.isSite;
-    this.isFormerSite = context.settings.isFormerSite;
+    this.imports = context.settings.imports;
     this.stored = readIncarnation(context.settings.dataDir);
   }
 

@@ -1,7 +1,6 @@
 import { parseInfo, positionIn } from '../../../redis/info.js';
-import type { AgentContext } from '../agent-context.js';
-import type { ServerConnections } from '../connections/server-connections.js';
-import type { AgentReport, ObservedState } from '../state/observed-state.js';
+import type { TaskContext } from '../connections/task-context.js';
+import type { AgentReport } from '../state/observed-state.js';
 import { runningInfo } from '../state/views.js';
 import { baseOf } from '../storage/append-only.js';
 import { readReceivedNote, removeReceivedNote, writeReceivedNote } from '../storage/received-note.js';
@@ -13,13 +12,11 @@ export class ReceivedRecorder {
   private isWriting = false;
   private last?: { readonly source: string; readonly at: number; isDone?: boolean };
 
-  constructor(
-    private readonly context: AgentContext,
-    private readonly servers: ServerConnections,
-  ) {}
+  constructor(private readonly context: TaskContext) {}
 
-  update(observed: ObservedState, { term, isLeading, hasCaughtUp }: AgentReport): void {
+  update({ term, isLeading, hasCaughtUp }: AgentReport): void {
     const { persistent, snapshots, dataDir } = this.context.settings;
+    const { observed } = this.context;
     const info = runningInfo(observed);
     if (!persistent || snapshots || this.isWriting || !info?.isOnDisk) return;
     if (!(term.isWritable ? isLeading || hasCaughtUp : info.linkUp)) return;
@@ -38,10 +35,10 @@ export class ReceivedRecorder {
   }
 
   private async write(epoch: number, id: string): Promise<void> {
-    const { settings, plan } = this.context;
+    const { settings, transport } = this.context;
     // The name is read first. If a rewrite ends in between, the note's size is then never applied to other files.
     const base = await baseOf(settings.dataDir);
-    const info = parseInfo(String(await this.servers.link(plan.me)?.replyTo(['INFO', 'replication', 'persistence'])));
+    const info = parseInfo(String(await transport.localServer?.replyTo(['INFO', 'replication', 'persistence'])));
     const { replicationId, offset } = positionIn(info);
     const size = Number(info.get('aof_current_size')) + Number(info.get('aof_buffer_length'));
     if (replicationId !== id || info.get('aof_rewrite_in_progress') !== '0' || Number.isNaN(size)) return;

@@ -1,8 +1,7 @@
 import { parseInfo, replicasIn } from '../../../redis/info.js';
 import { isList, type Reply } from '../../../redis/outcome.js';
 import { fieldsOf, replicaPeers, type SentinelView, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
-import type { AgentContext } from '../agent-context.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import type { AgentEvent } from '../state/events.js';
 import type { RequestRestart } from '../state/observed-state.js';
 import type { SentinelEntries, StaleEntriesHost } from './drive/stale-entries.js';
@@ -16,14 +15,12 @@ const PLACEHOLDER_ID = '0'.repeat(40);
 /** Connects `StaleEntriesDriver` to the pod's real Sentinel. */
 export class LocalSentinelEntries implements StaleEntriesHost {
   constructor(
-    private readonly context: AgentContext,
-    private readonly transport: SocketTransport,
-    private readonly isSentinelRunning: () => boolean,
+    private readonly context: TaskContext,
     readonly requestRestart: RequestRestart,
   ) {}
 
   get sentinelRuns(): boolean {
-    return this.isSentinelRunning();
+    return this.context.observed.sentinel.state === 'running';
   }
 
   now(): number {
@@ -35,7 +32,8 @@ export class LocalSentinelEntries implements StaleEntriesHost {
   }
 
   async askEntries(done: (entries: SentinelEntries) => void): Promise<void> {
-    const [master = null, listed = null] = await Promise.all([this.ask('MASTER'), this.ask('SENTINELS')]);
+    const { transport } = this.context;
+    const [master, listed] = await Promise.all([transport.askSentinel('MASTER'), transport.askSentinel('SENTINELS')]);
     const view = viewOf(master);
     const seesMasterUp = view.master.flags.join(',') === 'master';
     const hasDeparted = isList(listed) && listed.some((entry) => isDepartedSentinel(this.context, entry));
@@ -50,10 +48,10 @@ export class LocalSentinelEntries implements StaleEntriesHost {
    * restores the real ID, as the peer's own next message would. Epoch 0 makes the Sentinel ignore the master in both.
    */
   async clearVotes(): Promise<void> {
-    const { plan, settings } = this.context;
+    const { plan, settings, transport } = this.context;
     const { masterName, redisPort } = settings;
-    const link = this.transport.sentinels.link(plan.nearest);
-    const peers = sentinelPeers((await this.ask('SENTINELS')) ?? null);
+    const link = transport.sentinels.link(plan.nearest);
+    const peers = sentinelPeers(await transport.askSentinel('SENTINELS'));
     for (const { id, host, port } of peers.filter(({ flags }) => flags.includes('master_down'))) {
       const hellos = [PLACEHOLDER_ID, id].map((runId) => [host, port, runId, 0, masterName, plan.me, redisPort, 0]);
       await link?.runAll(hellos.map((fields) => ['PUBLISH', '__sentinel__:hello', fields.join(',')]));
@@ -62,10 +60,10 @@ export class LocalSentinelEntries implements StaleEntriesHost {
 
   /** Whether the Sentinel lists a replica that is down, is not a member, and is not connected to the master. */
   private async listsStaleReplica(view: SentinelView): Promise<boolean> {
-    const { plan, memberNames } = this.context;
+    const { plan, memberNames, transport } = this.context;
     if (view.replicaCount < plan.servers.length) return false;
-    const listed = await this.ask('REPLICAS');
-    const master = this.transport.servers.link(memberNames.canonical(view.master.host));
+    const listed = await transport.askSentinel('REPLICAS');
+    const master = transport.servers.link(memberNames.canonical(view.master.host));
     const info = await master?.replyTo(['INFO', 'replication']);
     if (!listed || !info) return false;
     // A restarted Sentinel would find a connected replica again. Copy tools are connected, but appear to be down.
@@ -73,11 +71,6 @@ export class LocalSentinelEntries implements StaleEntriesHost {
     return replicaPeers(listed)
       .filter((replica) => replica.flags.includes('s_down') && !isMemberServer(this.context, replica))
       .some(({ host, port }) => !connected.some((one) => one.host === host && one.port === port));
-  }
-
-  private async ask(subcommand: string): Promise<Reply | undefined> {
-    const { plan, settings } = this.context;
-    return this.transport.sentinels.link(plan.nearest)?.replyTo(['SENTINEL', subcommand, settings.masterName]);
   }
 }
 

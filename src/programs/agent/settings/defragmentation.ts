@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import { DEFRAGMENTATION_SINCE } from '../../../contract/engine/directives.js';
 import { isAtLeast } from '../../../contract/versions/version.js';
 import { parseInfo } from '../../../redis/info.js';
-import type { AgentContext } from '../agent-context.js';
 import type { Link } from '../connections/link.js';
-import type { ServerConnections } from '../connections/server-connections.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { event } from '../state/events.js';
-import type { EngineProcess } from '../state/observed-state.js';
 
 const RETRY_MS = 5000;
 
@@ -21,19 +19,15 @@ export class Defragmentation {
   private settledRun?: string;
   private retryAt = -Infinity;
 
-  constructor(
-    private readonly context: AgentContext,
-    private readonly servers: ServerConnections,
-    private readonly server: EngineProcess,
-  ) {
+  constructor(private readonly context: TaskContext) {
     this.isConfigured = /^activedefrag /m.test(readFileSync(join(context.settings.configDir, 'redis.conf'), 'utf8'));
   }
 
   /** Sends the request to a new server process. The agent polls that process anyway, so no timer is needed. */
   tick(now: number): number {
-    const { run } = this.server;
-    const link = this.servers.link(this.context.plan.me);
-    if (!this.isConfigured && run !== this.settledRun && now >= this.retryAt && link?.connectedSince !== undefined) {
+    const { run } = this.context.observed.server;
+    const link = this.context.transport.localServer;
+    if (!this.isConfigured && run !== this.settledRun && now >= this.retryAt && link) {
       this.retryAt = now + RETRY_MS;
       void this.enable(link).then((isSettled) => {
         if (isSettled) this.settledRun = run;

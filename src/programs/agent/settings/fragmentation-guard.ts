@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { type Info, numberIn, parseInfo } from '../../../redis/info.js';
-import type { AgentContext } from '../agent-context.js';
 import { readText, remove, replaceFile } from '../common/files.js';
 import type { Link } from '../connections/link.js';
-import type { ServerConnections } from '../connections/server-connections.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { errorEvent, event } from '../state/events.js';
-import type { EngineProcess, MemberAddress, ServerInfo } from '../state/observed-state.js';
+import type { MemberAddress } from '../state/observed-state.js';
+import { runningInfo } from '../state/views.js';
 import { ceilingOf, type MemoryReading, safeMaxmemory } from './decide/maxmemory.js';
 
 /** The file in the memory volume that holds a `Lowering`, so that a restarted agent still restores `maxmemory`. */
@@ -49,28 +49,26 @@ export class FragmentationGuard {
   /** The last server process that was checked. An earlier agent may have lowered `maxmemory` before a demotion. */
   private checkedRun?: string;
 
-  /** @param localInfo the last `INFO` of this pod's server, if it is running */
-  constructor(
-    private readonly context: AgentContext,
-    private readonly servers: ServerConnections,
-    private readonly server: EngineProcess,
-    private readonly localInfo: () => Pick<ServerInfo, 'role' | 'replicas'> | undefined,
-  ) {}
+  constructor(private readonly context: TaskContext) {}
 
   /** The normal `maxmemory` in bytes, while the agent has lowered it. */
   get loweredFrom(): number | undefined {
-    return maxmemoryBeforeLowering(this.context.settings.runDir, this.server.run);
+    return maxmemoryBeforeLowering(this.context.settings.runDir, this.run);
   }
 
   /** Starts the checks if they are needed. They have their own timer, because a pass of the agent's loop costs far more. */
   tick(): number {
-    if (!this.isScheduled && (this.isMaster || this.checkedRun !== this.server.run)) this.schedule(0);
-    this.checkedRun = this.server.run;
+    if (!this.isScheduled && (this.isMaster || this.checkedRun !== this.run)) this.schedule(0);
+    this.checkedRun = this.run;
     return Infinity;
   }
 
+  private get run(): string | undefined {
+    return this.context.observed.server.run;
+  }
+
   private get isMaster(): boolean {
-    return this.localInfo()?.role === 'master';
+    return runningInfo(this.context.observed)?.role === 'master';
   }
 
   private schedule(delayMs: number): void {
@@ -86,9 +84,9 @@ export class FragmentationGuard {
 
   /** Adjusts `maxmemory`, and returns the time until a server could reach its limit, in milliseconds. */
   private async check(): Promise<number> {
-    const { plan, settings, clock } = this.context;
-    const link = this.servers.link(plan.me);
-    const reply = link?.connectedSince === undefined ? undefined : await link.replyTo(INFO);
+    const { plan, settings, clock, transport } = this.context;
+    const link = transport.localServer;
+    const reply = await link?.replyTo(INFO);
     if (!link || typeof reply !== 'string') return MIN_INTERVAL_MS;
     const info = parseInfo(reply);
     const current = numberIn(info, 'maxmemory', 0);
@@ -103,7 +101,7 @@ export class FragmentationGuard {
     // The allocator keeps free pages for about 10 s, and the kernel counts them.
     const all = [{ ...own, address: plan.me }, ...replicas];
     for (const { address, resident } of all) {
-      if (resident > ceilingOf(limits)) void this.servers.link(address)?.request(['MEMORY', 'PURGE']);
+      if (resident > ceilingOf(limits)) void transport.servers.link(address)?.request(['MEMORY', 'PURGE']);
     }
     const isLowered = maxmemory < configured;
     const offset = numberIn(info, 'master_repl_offset', 0);
@@ -115,17 +113,14 @@ export class FragmentationGuard {
   /** Takes readings for the next check, so that a stalled replica does not delay this one. */
   private readReplicas(offset: number): void {
     this.replicasReadAtOffset = offset;
-    for (const { address } of this.localInfo()?.replicas.filter(({ online }) => online) ?? []) {
-      void this.servers
-        .link(address)
-        ?.replyTo(INFO)
-        .then((reply) => {
-          const info = parseInfo(String(reply));
-          // During a full sync, a replica's memory does not depend on the master's `maxmemory`.
-          if (info.get('master_link_status') !== 'up') return;
-          this.replicas.set(address, { ...memoryIn(info), address, at: this.context.clock.now() });
-        });
-    }
+    const { observed, transport, clock } = this.context;
+    const read = async (address: MemberAddress) => {
+      const info = parseInfo(String(await transport.servers.link(address)?.replyTo(INFO)));
+      // During a full sync, a replica's memory does not depend on the master's `maxmemory`.
+      if (info.get('master_link_status') === 'up')
+        this.replicas.set(address, { ...memoryIn(info), address, at: clock.now() });
+    };
+    for (const { address, online } of runningInfo(observed)?.replicas ?? []) if (online) void read(address);
   }
 
   private async apply(link: Link, maxmemory: number, configured: number): Promise<void> {
@@ -133,7 +128,7 @@ export class FragmentationGuard {
     const path = join(settings.runDir, LOWERING_FILE);
     if (this.loweredFrom === undefined) {
       if (maxmemory === configured) return;
-      replaceFile(path, JSON.stringify({ run: this.server.run, configured } satisfies Lowering));
+      replaceFile(path, JSON.stringify({ run: this.run, configured } satisfies Lowering));
       log(event('maxmemory-lowered', { maxmemoryBytes: maxmemory }));
     }
     const isSet = await link.runAll([['CONFIG', 'SET', 'maxmemory', `${maxmemory}`]]);

@@ -4,14 +4,13 @@ import { join } from 'node:path';
 import type { ChangedSetting, SettingChange } from '../../../contract/agent-status.js';
 import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
-import type { AgentContext } from '../agent-context.js';
 import { Periodic } from '../common/periodic.js';
 import { quoted, readSentinelConf } from '../config/config-files.js';
 import type { Link } from '../connections/link.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { loginOf } from '../secrets/accounts.js';
 import { type AgentEvent, errorEvent, event } from '../state/events.js';
-import type { MasterView, RequestRestart } from '../state/observed-state.js';
+import type { RequestRestart } from '../state/observed-state.js';
 import {
   changedSettings,
   DOWN_AFTER,
@@ -31,13 +30,9 @@ const COMMAND_TIMEOUT_MS = 2000;
 const KEEP_SETTINGS_FILE = 'keep-settings';
 
 export interface SettingsGuardHost {
-  /** The last master that this pod's Sentinel reported. */
-  lastView(): MasterView | undefined;
   readonly requestRestart: RequestRestart;
   /** The down-after that the agent has given its Sentinel, in milliseconds. Undefined while the agent changes it. */
   downAfter(): number | undefined;
-  /** Makes the agent set that value again. */
-  restoreDownAfter(): void;
   /** Called after `replica-read-only` has been restored. */
   wasWritable(): void;
   /** Whether `appendonly` may differ from the configuration, because of the way in which the agent started the server. */
@@ -47,8 +42,8 @@ export interface SettingsGuardHost {
    * migration changes `propagation-error-behavior`, and checks for failed commands itself.
    */
   followerRole(): { readonly skipsRejected?: true } | undefined;
-  /** Makes the agent give the server its role again. */
-  restoreRole(): void;
+  /** Makes the agent order the server's role or the Sentinel's down-after again. */
+  reapply(control: 'role' | 'down-after'): void;
   log(event: AgentEvent): void;
 }
 
@@ -64,8 +59,7 @@ export class SettingsGuard {
   private wasRemoved = false;
 
   constructor(
-    private readonly context: AgentContext,
-    private readonly transport: SocketTransport,
+    private readonly context: TaskContext,
     private readonly host: SettingsGuardHost,
   ) {
     const { plan, settings } = context;
@@ -94,33 +88,35 @@ export class SettingsGuard {
   }
 
   private async checkServer(): Promise<void> {
-    const link = this.transport.servers.link(this.context.plan.me);
-    if (!this.expectedServer || link?.connectedSince === undefined) return;
+    const link = this.context.transport.localServer;
+    if (!this.expectedServer || !link) return;
     const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.overridesAof());
     const role = this.host.followerRole();
     const outcome = await link.request(['CONFIG', 'GET', ...names, ON_REJECTION], COMMAND_TIMEOUT_MS);
     if (outcome.kind !== 'reply') return;
     const found = fieldsOf(outcome.reply);
-    if (role && role === this.host.followerRole()) await this.checkRole(found, role.skipsRejected);
+    // A late CONFIG SET could apply to a master with another engine, so this setting is restored through the role.
+    if (role && role === this.host.followerRole())
+      await this.reapplyIfChanged('role', found, ON_REJECTION, onRejectionValue(role.skipsRejected === true));
     const changed = changedSettings(this.expectedServer, found);
     await this.restore(link, ['CONFIG', 'SET'], changed);
     const readOnly = changed.find(({ setting }) => setting === 'replica-read-only');
     if (readOnly && this.changes.get(readOnly.setting)?.isRestored) this.host.wasWritable();
   }
 
-  /** Restores the setting through the role, because a late CONFIG SET could apply to a master with another engine. */
-  private async checkRole(found: SettingValues, skipsRejected = false): Promise<void> {
-    for (const change of changedSettings(new Map([[ON_REJECTION, onRejectionValue(skipsRejected)]]), found)) {
+  /** Restores a setting that only the decision loop may change. */
+  private async reapplyIfChanged(control: 'role' | 'down-after', found: SettingValues, setting: string, value: string) {
+    for (const change of changedSettings(new Map([[setting, value]]), found)) {
       await this.handle(change, async () => {
-        this.host.restoreRole();
+        this.host.reapply(control);
         return true;
       });
     }
   }
 
   private async checkSentinel(): Promise<void> {
-    const { plan, settings } = this.context;
-    const link = this.transport.sentinels.link(plan.nearest);
+    const { plan, settings, transport } = this.context;
+    const link = transport.sentinels.link(plan.nearest);
     if (!this.expectedSentinel || link?.connectedSince === undefined) return;
     const downAfter = this.host.downAfter();
     const [master, debug] = await Promise.all([
@@ -134,12 +130,7 @@ export class SettingsGuard {
     if (master.kind === 'reply') {
       const fields = fieldsOf(master.reply);
       const isSettled = downAfter !== undefined && downAfter === this.host.downAfter();
-      for (const change of isSettled ? changedSettings(new Map([[DOWN_AFTER, String(downAfter)]]), fields) : []) {
-        await this.handle(change, async () => {
-          this.host.restoreDownAfter();
-          return true;
-        });
-      }
+      if (isSettled) await this.reapplyIfChanged('down-after', fields, DOWN_AFTER, String(downAfter));
       const changed = changedSettings(this.expectedSentinel, fields);
       await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
       if (fields.get('flags')?.includes('s_down')) await this.checkSentinelLogin(link);
@@ -180,7 +171,7 @@ export class SettingsGuard {
   private async monitorAgain(): Promise<boolean> {
     const { dataDir, masterName, redisPort, quorum } = this.context.settings;
     const path = join(dataDir, 'sentinel', 'sentinel.conf');
-    const view = this.host.lastView();
+    const view = this.context.observed.sentinels.get(this.context.plan.nearest)?.view;
     const seenAt = this.context.clock.now();
     if (view) {
       const { currentEpoch } = readSentinelConf(await readFile(path, 'utf8'), masterName);

@@ -260,11 +260,8 @@ export interface PendingOrder {
   readonly hasCurrentNonce: boolean;
 }
 
-/**
- * The state that the agent needs to identify the topology's data set, and to import data from a
- * migration, a restore or another site.
- */
-export interface ObservedIncarnation {
+/** The ways in which the topology's configuration lets its data be replaced. */
+export interface ImportSettings {
   /**
    * Whether the topology is configured to import data. If so, a pod with an empty volume may wait for that data instead
    * of starting empty.
@@ -282,6 +279,13 @@ export interface ObservedIncarnation {
    * first checking whether the other site has been promoted.
    */
   readonly isFormerSite?: boolean;
+}
+
+/**
+ * The state that the agent needs to identify the topology's data set, and to import data from a
+ * migration, a restore or another site.
+ */
+export interface ObservedIncarnation extends ImportSettings {
   /** The time at which the bridge between the two sites last allowed the server to start after a full outage. */
   readonly startAllowedAt?: number;
   /**

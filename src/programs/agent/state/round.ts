@@ -8,7 +8,7 @@ export interface RoundOutcome<Memory> {
   readonly needs: PollNeeds;
   readonly log: readonly AgentEvent[];
   /** Each decision's explanation, by decision name. */
-  readonly why: Readonly<Record<string, string>>;
+  readonly why: ReadonlyMap<string, string>;
   /**
    * Why the pod is waiting, and since when. A pod can wait to start or wait for a master. Undefined if it is not
    * waiting.
@@ -31,8 +31,7 @@ export class Round {
   private readonly orders: Order[] = [];
   private readonly log: AgentEvent[] = [];
   private readonly needs = newNeeds();
-  private readonly names: string[] = [];
-  private readonly reasons: string[] = [];
+  private readonly why = new Map<string, string>();
   private again = MAX_DECISION_INTERVAL_MS;
 
   constructor(public numbers: number) {}
@@ -52,8 +51,7 @@ export class Round {
       const shortest = this.needs[kind];
       if (age !== undefined && (shortest === undefined || age < shortest)) this.needs[kind] = age;
     }
-    this.names.push(name);
-    this.reasons.push(step.why);
+    this.why.set(name, step.why);
     if (step.again !== undefined && step.again < this.again) this.again = step.again;
     return step.memory;
   }
@@ -63,7 +61,7 @@ export class Round {
   }
 
   reasonOf(name: string): string | undefined {
-    return this.reasons[this.names.indexOf(name)];
+    return this.why.get(name);
   }
 
   logWaiting(now: number, memory: WaitingMemory, reason: string | undefined): WaitingMemory {
@@ -82,28 +80,10 @@ export class Round {
   }
 
   finish<Memory extends { readonly waiting: WaitingMemory }>(memory: Memory): RoundOutcome<Memory> {
-    const { orders, log, needs, names, reasons, again } = this;
+    const { orders, log, needs, why, again } = this;
     const { reason, since } = memory.waiting;
     const waiting = reason === undefined ? undefined : { reason, since };
-    return new RoundResult(memory, orders, needs, log, waiting, again, names, reasons);
-  }
-}
-
-/** A `RoundOutcome` that builds its `why` object only on access, because it is rarely needed. */
-class RoundResult<Memory> implements RoundOutcome<Memory> {
-  constructor(
-    readonly memory: Memory,
-    readonly orders: readonly Order[],
-    readonly needs: PollNeeds,
-    readonly log: readonly AgentEvent[],
-    readonly waiting: RoundOutcome<Memory>['waiting'],
-    readonly again: number,
-    private readonly names: readonly string[],
-    private readonly reasons: readonly string[],
-  ) {}
-
-  get why(): Readonly<Record<string, string>> {
-    return Object.fromEntries(this.names.map((name, index) => [name, this.reasons[index] as string]));
+    return { memory, orders, needs, log, why, waiting, again };
   }
 }
 

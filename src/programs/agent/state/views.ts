@@ -38,37 +38,24 @@ export interface ReportedMaster {
  * reports the old master, and can do so for a long time if the promoted replica is gone.
  */
 export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
-  let answered = 0;
-  let epoch = -1;
-  let failoverInProgress = false;
-  let isSettled = false;
+  const views: MasterView[] = [];
   for (const [address, seen] of observed.sentinels) {
     const view = address === except ? undefined : freshView(seen, since);
-    if (!view) continue;
-    answered++;
-    failoverInProgress ||= view.failoverInProgress;
-    if (view.epoch > epoch) {
-      epoch = view.epoch;
-      isSettled = false;
-    }
-    if (view.epoch === epoch) isSettled ||= !view.failoverInProgress;
+    if (view) views.push(view);
   }
-  // This uses loops instead of arrays, because a simulation runs it about 10,000 times per second.
-  let master: MemberAddress | undefined;
-  let isTie = false;
-  for (const [address, seen] of observed.sentinels) {
-    const view = address === except ? undefined : freshView(seen, since);
-    if (view?.epoch !== epoch || (isSettled && view.failoverInProgress)) continue;
-    master ??= view.master;
-    isTie ||= view.master !== master;
-  }
-  if (isTie) return { answered, epoch, votes: 0, failoverInProgress };
-  let votes = 0;
-  for (const [address, seen] of observed.sentinels) {
-    const view = address === except ? undefined : freshView(seen, since);
-    if (view?.epoch === epoch && view.master === master) votes++;
-  }
-  return { answered, epoch, votes, failoverInProgress, master };
+  const epoch = Math.max(-1, ...views.map((view) => view.epoch));
+  const newest = views.filter((view) => view.epoch === epoch);
+  const settled = newest.filter((view) => !view.failoverInProgress);
+  const [first, ...others] = settled.length > 0 ? settled : newest;
+  const master = others.every((view) => view.master === first?.master) ? first?.master : undefined;
+  const votes = newest.filter((view) => view.master === master).length;
+  return {
+    answered: views.length,
+    epoch,
+    votes,
+    master,
+    failoverInProgress: views.some((view) => view.failoverInProgress),
+  };
 }
 
 export function freshView(seen: ObservedSentinel | undefined, since: number): MasterView | undefined {

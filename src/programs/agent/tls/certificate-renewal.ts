@@ -2,14 +2,12 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
-import { isList } from '../../../redis/outcome.js';
 import { replicaPeers } from '../../../redis/sentinel.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
-import type { AgentContext } from '../agent-context.js';
 import { readText, stampOf } from '../common/files.js';
 import { certificateFiles } from '../config/config-files.js';
 import { AGENT_LIMITS, REQUEST_TIMEOUT_MS } from '../connections/link.js';
-import type { SocketTransport } from '../connections/transport.js';
+import type { TaskContext } from '../connections/task-context.js';
 import { readCertificate } from '../secrets/certificate.js';
 import { certificateIdIn, certificateRequirements, type TlsStore } from '../secrets/tls-store.js';
 import { type AgentEvent, errorEvent, event } from '../state/events.js';
@@ -34,10 +32,8 @@ export class CertificateRenewal implements RenewalHost {
   private warnedAt = -Infinity;
 
   constructor(
-    private readonly context: AgentContext,
+    private readonly context: TaskContext,
     private readonly tlsStore: TlsStore,
-    private readonly transport: SocketTransport,
-    private readonly isSentinelRunning: () => boolean,
     readonly requestRestart: RequestRestart,
   ) {
     this.stamp = this.readStamp();
@@ -64,7 +60,7 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   get sentinelRuns(): boolean {
-    return this.isSentinelRunning();
+    return this.context.observed.sentinel.state === 'running';
   }
 
   /**
@@ -72,8 +68,8 @@ export class CertificateRenewal implements RenewalHost {
    * checked: this pod's, if it has one.
    */
   get announcesAddresses(): boolean {
-    const { plan, memberNames } = this.context;
-    const { master } = this.transport.sentinels.reportedBy(plan.nearest);
+    const { plan, memberNames, transport } = this.context;
+    const { master } = transport.sentinels.reportedBy(plan.nearest);
     const all = master === undefined ? this.replicas : [master, ...this.replicas];
     return all.some((one) => isIP(one) !== 0 && isIP(memberNames.canonical(one)) === 0);
   }
@@ -94,11 +90,7 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   private async readReplicas(): Promise<void> {
-    const { plan, settings } = this.context;
-    const reply = await this.transport.sentinels
-      .link(plan.nearest)
-      ?.replyTo(['SENTINEL', 'REPLICAS', settings.masterName]);
-    this.replicas = replicaPeers(reply ?? []).map(({ host }) => host);
+    this.replicas = replicaPeers(await this.context.transport.askSentinel('REPLICAS')).map(({ host }) => host);
   }
 
   private readFiles(): void {
@@ -141,9 +133,9 @@ export class CertificateRenewal implements RenewalHost {
    * all of them or none.
    */
   async loadCertificate(): Promise<void> {
-    const { plan, log } = this.context;
+    const { plan, log, transport } = this.context;
     const files = Object.entries(certificateFiles(this.tlsStore.config.dir)).flat();
-    const outcome = await this.transport.servers.link(plan.me)?.request(['CONFIG', 'SET', ...files]);
+    const outcome = await transport.servers.link(plan.me)?.request(['CONFIG', 'SET', ...files]);
     if (outcome?.kind === 'error') log(errorEvent(`the server rejected the new certificate: ${outcome.message}`));
   }
 
@@ -157,10 +149,9 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   private async askServer(): Promise<string | undefined> {
-    const { plan } = this.context;
-    const link = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
-    const result = link && (await link.request(['CONFIG', 'GET', 'tls-cert-file']));
-    return result?.kind === 'reply' && isList(result.reply) ? certificateIdIn(String(result.reply[1])) : undefined;
+    const { plan, transport } = this.context;
+    const link = plan.hasServer ? transport.servers.link(plan.me) : undefined;
+    return certificateIdIn(String(await link?.replyTo(['CONFIG', 'GET', 'tls-cert-file'])));
   }
 
   /**

@@ -1,6 +1,12 @@
 import type { IncarnationRecord, IncarnationStatus, OrderReply, ReceiveOrder } from '../../../../contract/receiving.js';
 import { awaitsSentinels } from '../../sentinel/decide/passive.js';
-import type { MemberAddress, ObservedIncarnation, ObservedState, PeerReport } from '../../state/observed-state.js';
+import type {
+  ImportSettings,
+  MemberAddress,
+  ObservedIncarnation,
+  ObservedState,
+  PeerReport,
+} from '../../state/observed-state.js';
 import { runningInfo } from '../../state/views.js';
 import { headOf, isAttached, otherMembers } from '../decide/phase.js';
 
@@ -15,18 +21,7 @@ const REQUEST_RETRY_MS = 250;
  * simulator provides a model.
  */
 export interface IncarnationHost {
-  readonly mayReceive: boolean;
-  readonly mayRestore?: boolean;
-  /**
-   * Whether the topology is one of two disaster recovery sites (`standbyOf`).
-   * @default false
-   */
-  readonly isSite?: boolean;
-  /**
-   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`).
-   * @default false
-   */
-  readonly isFormerSite?: boolean;
+  readonly imports: ImportSettings;
   /** The phase and incarnation that were stored on the volume when the agent started. */
   readonly stored?: IncarnationRecord;
   randomId(): string;
@@ -67,18 +62,9 @@ export class IncarnationDriver {
     private readonly now: () => number,
     private readonly changed: () => void,
   ) {
-    const { mayReceive, mayRestore, isSite, isFormerSite, stored: record } = host;
+    const { imports, stored: record } = host;
     this.nonce = host.randomId();
-    this.observed = {
-      mayReceive,
-      mayRestore,
-      isSite,
-      isFormerSite,
-      record,
-      isSaving: false,
-      unusedId: host.randomId(),
-      peers: this.peers,
-    };
+    this.observed = { ...imports, record, isSaving: false, unusedId: host.randomId(), peers: this.peers };
   }
 
   /**

@@ -16,7 +16,7 @@ async function endpoint(passwords: ActivePasswords = CHANGING) {
   let ids = 0;
   const held = new LongPolls();
   const stored = { phase: 'receiving', id: 'A' } as const;
-  const host = { mayReceive: true, stored, randomId: () => `id-${++ids}`, save() {}, fetch() {} };
+  const host = { imports: { mayReceive: true }, stored, randomId: () => `id-${++ids}`, save() {}, fetch() {} };
   const decide = () => {
     driver.reply(driver.observed.pending?.hasCurrentNonce ? undefined : 'stale');
     held.recheck();

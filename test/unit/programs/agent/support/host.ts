@@ -32,7 +32,14 @@ export interface Player extends Pick<DriverHost, 'execute' | 'log'> {
 }
 
 /** The decision that is used while no player is attached. */
-const decideNothing: Decide = (_, memory) => ({ memory, orders: [], needs: {}, log: [], why: {}, again: Infinity });
+const decideNothing: Decide = (_, memory) => ({
+  memory,
+  orders: [],
+  needs: {},
+  log: [],
+  why: new Map(),
+  again: Infinity,
+});
 
 /** Runs the production driver against a scripted `World`, on simulated time. */
 export class WorldHost implements DriverHost {

@@ -96,7 +96,7 @@ export class Play<M> {
     this.needs = needs;
     this.why = why;
     this.decisions++;
-    this.decision = { memory: driversMemory, orders, needs, log, why: {}, again };
+    this.decision = { memory: driversMemory, orders, needs, log, why: new Map(), again };
     return this.decision;
   }
 

@@ -127,7 +127,7 @@ export function allOrders(scene: Scene): string[] {
 
 /** The reasons of all decisions in one scene, by the name of the decision. */
 export function whyAfter(scene: Scene): Readonly<Record<string, string>> {
-  return decide(observedOf(scene), newMemory()).why;
+  return Object.fromEntries(decide(observedOf(scene), newMemory()).why);
 }
 
 function describe(order: Order): string[] {
