@@ -26,7 +26,7 @@ type OutcomeCallback = (outcome: Outcome) => void;
  * The timeout for the TCP connection, the TLS handshake and `AUTH` together. A lost packet is resent only after one
  * second, so waiting longer is no faster than a new attempt.
  */
-const CONNECT_TIMEOUT_MS = 1000;
+export const CONNECT_TIMEOUT_MS = 1000;
 export const REQUEST_TIMEOUT_MS = 1000;
 
 /**

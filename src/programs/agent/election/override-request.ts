@@ -12,7 +12,7 @@ import { hasStagedFiles } from '../storage/staged-files.js';
 import { whyNotForce } from './decide/forced-promotion.js';
 
 /** How long an election may take to choose the server. Loading the data does not count. */
-const ELECTION_TIMEOUT_MS = 30_000;
+export const OVERRIDE_TIMEOUT_MS = 30_000;
 /** How long the server's container may take to restart. The kubelet delays a restart by up to five minutes. */
 const RESTART_TIMEOUT_MS = 360_000;
 
@@ -82,7 +82,7 @@ export class OverrideRequest {
     const isRestarting = request.loadsCopy && own.server === 'down';
     if (isRestarting && unixMs - request.unixMs < RESTART_TIMEOUT_MS) this.restartedAt = unixMs;
     const waitedMs = Math.abs(unixMs - Math.max(request.unixMs, this.restartedAt));
-    if (waitedMs >= ELECTION_TIMEOUT_MS) return 'No election was possible.';
+    if (waitedMs >= OVERRIDE_TIMEOUT_MS) return 'No election was possible.';
     return request.loadsCopy ? undefined : whyNotForce(own, peerReports(observed), request.acceptsEmpty);
   }
 

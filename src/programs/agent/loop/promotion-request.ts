@@ -1,11 +1,9 @@
 import { join } from 'node:path';
 import { remove } from '../common/files.js';
+import { OVERRIDE_TIMEOUT_MS } from '../election/override-request.js';
 import { type AgentEvent, event } from '../state/events.js';
 import type { AgentReport } from '../state/observed-state.js';
 import type { MutableObservedState } from './drive/driver.js';
-
-/** How long an election may take to choose the requested server. Loading the data does not count. */
-const REQUEST_TIMEOUT_MS = 30_000;
 
 /**
  * Withdraws an operator's request to end this server's wait (`promoteOrdered`) once the situation has changed.
@@ -29,7 +27,7 @@ export class PromotionRequest {
     const agents = [...observed.agents.keys()];
     this.seen ??= { at: observed.realNow, agents };
     const returned = agents.find((ordinal) => !this.seen?.agents.includes(ordinal));
-    const isCurrent = returned === undefined && observed.realNow - this.seen.at < REQUEST_TIMEOUT_MS;
+    const isCurrent = returned === undefined && observed.realNow - this.seen.at < OVERRIDE_TIMEOUT_MS;
     if (isCurrent || own?.isPreparing || own?.isLeading) return;
     remove(join(this.runDir, 'promote'));
     observed.promoteOrdered = false;

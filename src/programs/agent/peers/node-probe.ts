@@ -1,8 +1,7 @@
 import { connect } from 'node:net';
+import { CONNECT_TIMEOUT_MS } from '../connections/link.js';
 import type { OrderResult } from '../state/observed-state.js';
 
-/** The timeout of a connection attempt that tests whether a node is up. */
-const PROBE_TIMEOUT_MS = 1000;
 /** The errors with which the node's kernel refuses or resets a connection. They prove that the node is up. */
 const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
 
@@ -17,7 +16,7 @@ const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECO
  */
 export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });
-  socket.setTimeout(PROBE_TIMEOUT_MS, () => socket.destroy());
+  socket.setTimeout(CONNECT_TIMEOUT_MS, () => socket.destroy());
   socket.once('connect', () => {
     socket.destroy();
     done('done');

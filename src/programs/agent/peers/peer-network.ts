@@ -12,13 +12,12 @@ import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { TlsConnectOptions } from '../../../redis/endpoint.js';
 import { acceptOptionalTls } from '../../runtime/optional-tls.js';
 import { Periodic } from '../common/periodic.js';
+import { CONNECT_TIMEOUT_MS } from '../connections/link.js';
 import { epochLimit } from '../protocol/state.js';
 import type { AgentReport } from '../state/observed-state.js';
 import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../state/reports.js';
 
 const RECONNECT_MS = 200;
-/** A lost SYN is sent again only after a second, so waiting longer is no faster than a new attempt. */
-const CONNECT_TIMEOUT_MS = 1000;
 /** A connection is closed after this long without a valid line. */
 const SILENCE_TIMEOUT_MS = 4000;
 /** A report has about 1 KiB. */

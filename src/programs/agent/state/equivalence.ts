@@ -1,11 +1,5 @@
 import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.js';
-import { receivesFromMaster } from './views.js';
-
-/**
- * The highest lag that INFO reports for a healthy replica. Replicas acknowledge once per second, and INFO reports whole
- * seconds.
- */
-const MAX_ON_TIME_LAG_MS = 1000;
+import { ACK_INTERVAL_MS, receivesFromMaster } from './views.js';
 
 /** Whether two INFO replies differ only in values that an idle agent ignores, such as offsets and counters. */
 export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefined): boolean {
@@ -24,7 +18,7 @@ export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefine
     info.replicas.length === before.replicas.length &&
     info.replicas.every((replica, index) => {
       const other = before.replicas[index] as ConnectedReplica;
-      const isSameLagClass = replica.lagMs <= MAX_ON_TIME_LAG_MS === other.lagMs <= MAX_ON_TIME_LAG_MS;
+      const isSameLagClass = replica.lagMs <= ACK_INTERVAL_MS === other.lagMs <= ACK_INTERVAL_MS;
       const keepsUp = !replica.online || replica.offset >= before.offset;
       return replica.address === other.address && replica.online === other.online && isSameLagClass && keepsUp;
     })

@@ -92,6 +92,10 @@ export type Order =
   /** Lets the preStop hook return. Unless `whyNoSnapshot` is set, the server is first configured to save a snapshot. */
   | { readonly do: 'release-hook'; readonly whyNoSnapshot?: string };
 
+/** The interval at which an idle agent polls its server and Sentinel, and runs its decision functions. */
+export const IDLE_POLL_MS = 1000;
+/** How long an order to start or kill a process may remain without effect before the agent repeats it. */
+export const PROCESS_ORDER_RETRY_MS = 5000;
 /** The pause after a failed write to the volume, which keeps the agent from retrying in a tight loop. */
 export const FAILED_SAVE_DELAY_MS = 1000;
 

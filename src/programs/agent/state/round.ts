@@ -1,5 +1,6 @@
 import { type AgentEvent, event } from './events.js';
 import type { Order, PollNeeds, Step } from './orders.js';
+import { IDLE_POLL_MS } from './orders.js';
 
 /** The combined result of running each of the agent's decision functions once. */
 export interface RoundOutcome<Memory> {
@@ -18,8 +19,6 @@ export interface RoundOutcome<Memory> {
   readonly again: number;
 }
 
-/** The longest interval between two runs of the decision functions. */
-const MAX_DECISION_INTERVAL_MS = 1000;
 /** A reason for waiting is logged only after it has lasted this long. */
 const LOG_WAITING_AFTER_MS = 1000;
 /** The minimum interval between two log lines with the same reason for waiting. */
@@ -32,7 +31,7 @@ export class Round {
   private readonly log: AgentEvent[] = [];
   private readonly needs = newNeeds();
   private readonly why = new Map<string, string>();
-  private again = MAX_DECISION_INTERVAL_MS;
+  private again = IDLE_POLL_MS;
 
   constructor(public numbers: number) {}
 

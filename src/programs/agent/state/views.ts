@@ -15,6 +15,8 @@ const REPLY_TIMEOUT_MS = 1000;
 export const REPLY_MAX_AGE_MS = 1500;
 /** The maximum age of a reply that probes, metrics and the admission of clients rely on. Idle agents poll every second. */
 export const MAX_OBSERVATION_AGE_MS = 5000;
+/** A replica acknowledges once per second, and INFO rounds the age of that acknowledgement down to whole seconds. */
+export const ACK_INTERVAL_MS = 1000;
 
 export { majority };
 

@@ -89,7 +89,7 @@ export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder> & {
  * Sentinels consider that peer down.
  */
 const SILENT_PEER_GRACE_MS = 10_000;
-/** The interval at which the mounted Secrets are read. */
+/** The interval at which the mounted Secrets are read, and a running rotation can advance. */
 export const SECRET_POLL_MS = 1000;
 const POLLS_PER_TURN = 2;
 const SURVEY_EVERY_POLLS = 10;

@@ -10,10 +10,9 @@ import {
   type PasswordStepName,
   type PasswordSurvey,
   decidePassword as realDecide,
+  SECRET_POLL_MS,
 } from '../decide/password.js';
 
-/** The interval at which the agent checks whether a password rotation can advance. */
-const ROTATION_INTERVAL_MS = 1000;
 /** The interval at which the agent checks for a new password. The kubelet itself takes about a minute to update a Secret. */
 const SECRET_CHECK_INTERVAL_MS = 3000;
 /**
@@ -81,7 +80,7 @@ export class PasswordDriver {
   }
 
   private get due(): number {
-    return nextDue(this.checkedAt, this.status.state === 'stable' ? SECRET_CHECK_INTERVAL_MS : ROTATION_INTERVAL_MS);
+    return nextDue(this.checkedAt, this.status.state === 'stable' ? SECRET_CHECK_INTERVAL_MS : SECRET_POLL_MS);
   }
 
   private run(isPollDue: boolean): void {

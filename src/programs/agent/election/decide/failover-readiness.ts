@@ -8,10 +8,8 @@ import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { idle, type Step } from '../../state/orders.js';
 import { nameServers, recentReport, recentReports } from '../../state/reports.js';
-import { freshView, majority, runningInfo } from '../../state/views.js';
+import { freshView, MAX_OBSERVATION_AGE_MS, majority, runningInfo } from '../../state/views.js';
 
-/** A Sentinel counts as reachable if it has replied within this time. The master's agent polls it every second. */
-const SENTINEL_REPLY_MAX_AGE_MS = 5000;
 /** An obstacle is logged once it has lasted this long, which the replacement of a pod usually does not. */
 const LOG_AFTER_MS = 30_000;
 const CHECK_INTERVAL_MS = 5000;
@@ -35,7 +33,7 @@ export function whyNoFailover(observed: ObservedState, lag: LagMemory): Omit<Con
 }
 
 function hasEnoughSentinels({ plan, sentinels, now }: ObservedState): boolean {
-  const replying = plan.sentinels.filter((one) => freshView(sentinels.get(one), now - SENTINEL_REPLY_MAX_AGE_MS));
+  const replying = plan.sentinels.filter((one) => freshView(sentinels.get(one), now - MAX_OBSERVATION_AGE_MS));
   const survivors = replying.filter((one) => !plan.hasSentinel || one !== plan.nearest);
   return replying.length >= plan.quorum && survivors.length >= majority(plan.sentinels.length);
 }

@@ -1,14 +1,12 @@
 import { currentTerm, isChosen, type Member } from '../../protocol/rules.js';
 import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState, ServerInfo } from '../../state/observed-state.js';
-import { idle, type Order, type Step, type Substitute } from '../../state/orders.js';
+import { idle, type Order, PROCESS_ORDER_RETRY_MS, type Step, type Substitute } from '../../state/orders.js';
 import { hasData, hasDiscardedData } from '../../state/position.js';
 import { activeOverride, addressOf, isWritable, recentReport, recentReports } from '../../state/reports.js';
 import type { RestartMemory } from '../../state/saved-memory.js';
 import { freshInfo, REPLY_MAX_AGE_MS, runningInfo } from '../../state/views.js';
 
-/** If the server is still not running this long after the agent ordered its start, the agent repeats the order. */
-const START_TIMEOUT_MS = 5000;
 /** How long a start waits for the master's INFO, which shows whether a snapshot is worth loading. */
 const INFO_WAIT_MS = 500;
 
@@ -42,7 +40,7 @@ export function decideStart(
   const { server, now, data } = observed;
   if (server.state !== 'waiting') return idle(NOT_STARTING, 'the server is not waiting to start');
   const { startedAt = -Infinity } = memory;
-  if (startedAt >= server.since && now - startedAt < START_TIMEOUT_MS) {
+  if (startedAt >= server.since && now - startedAt < PROCESS_ORDER_RETRY_MS) {
     return { ...idle(memory, 'start requested'), again: 100 };
   }
   if (data.there && data.foreign) return idle(NOT_STARTING, `${data.fault}`);

@@ -3,6 +3,7 @@ import type { MasterView, ObservedState, ServerInfo } from '../../state/observed
 import { idle, type Step } from '../../state/orders.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
 import {
+  ACK_INTERVAL_MS,
   freshView,
   isOpaque,
   localServer,
@@ -21,8 +22,6 @@ const SENTINEL_REPLY_TIMEOUT_MS = 250;
  * confirming replicas. A healthy server replies within 100 ms.
  */
 const CONFIRM_TIMEOUT_MS = 500;
-/** A replica counts as connected if its last acknowledgement is at most this old. INFO reports whole seconds. */
-const MAX_ACK_AGE_MS = 1000;
 /**
  * A Sentinel counts as reaching the master if the master has replied to it within this time. Sentinels ping every 500
  * ms, so such a Sentinel is not about to consider the master down.
@@ -150,7 +149,7 @@ function confirmingReplicas(
   const { confirmed, now, confirmPendingSince = now } = observed;
   if (now - confirmPendingSince >= CONFIRM_TIMEOUT_MS) return { askedAt: now, replicas: 0 };
   if (confirmed && now - confirmed.askedAt < REPLY_MAX_AGE_MS) return confirmed;
-  const replicas = info.replicas.filter(({ online, lagMs }) => online && lagMs <= MAX_ACK_AGE_MS).length;
+  const replicas = info.replicas.filter(({ online, lagMs }) => online && lagMs <= ACK_INTERVAL_MS).length;
   return { askedAt: localServer(observed)?.infoAt ?? -Infinity, replicas };
 }
 
@@ -165,9 +164,9 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   // subtracted.
   const infoAt = localServer(observed)?.infoAt ?? fencedAt;
   const connected = info.replicas.filter(
-    ({ online, lagMs }) => online && infoAt - lagMs - MAX_ACK_AGE_MS >= fencedAt,
+    ({ online, lagMs }) => online && infoAt - lagMs - ACK_INTERVAL_MS >= fencedAt,
   ).length;
-  const since = Math.max(fencedAt + 1, now - MAX_ACK_AGE_MS);
+  const since = Math.max(fencedAt + 1, now - ACK_INTERVAL_MS);
   const reported = reportedMaster(observed, since);
   const isSafe = reported.answered === 0 || reported.master === plan.me;
   const replicasConnectedSince =

@@ -1,7 +1,7 @@
 import type { EventFields } from '../../../../contract/agent-events.js';
 import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
-import { idle, type Step } from '../../state/orders.js';
+import { idle, PROCESS_ORDER_RETRY_MS, type Step } from '../../state/orders.js';
 import { hasDiscardedData } from '../../state/position.js';
 import { activeOverride, recentReports } from '../../state/reports.js';
 import { BUSY_LOOP_CPU_PERCENT, isBusyWithScript, localServer, majority, runningInfo } from '../../state/views.js';
@@ -14,7 +14,6 @@ export const HANG_TIMEOUT_MS = 60_000;
  * itself proves nothing, because it also blocks while writes are paused.
  */
 const INFO_PENDING_MS = 500;
-const KILL_RETRY_MS = 5000;
 /** A script is killed after this time. The limit is below `repl-timeout` (20 s), after which replication would break. */
 const SCRIPT_KILL_AFTER_MS = 10_000;
 /**
@@ -93,7 +92,7 @@ export function decideHang(
   if (reason !== undefined) return kill(observed, memory, { reason });
   if (
     now - (observed.busySince ?? now) >= SCRIPT_KILL_AFTER_MS &&
-    now - (memory.scriptKilledAt ?? -Infinity) >= KILL_RETRY_MS
+    now - (memory.scriptKilledAt ?? -Infinity) >= PROCESS_ORDER_RETRY_MS
   ) {
     return { ...idle({ ...memory, scriptKilledAt: now }, 'killing the script'), orders: [{ do: 'kill-script' }] };
   }
@@ -149,7 +148,7 @@ function cannotBeSealed(observed: ObservedState, own: AgentReport | undefined): 
 }
 
 function kill({ now }: ObservedState, memory: HangMemory, fields: EventFields): Step<HangMemory> {
-  if (memory.killedAt !== undefined && now - memory.killedAt < KILL_RETRY_MS) {
+  if (memory.killedAt !== undefined && now - memory.killedAt < PROCESS_ORDER_RETRY_MS) {
     return { ...idle(memory, 'the server was killed'), again: 200 };
   }
   return {

@@ -1,11 +1,9 @@
 import { isDiskCalm } from '../../health/decide/disk-health.js';
 import type { ObservedState } from '../../state/observed-state.js';
 import type { PollNeeds } from '../../state/orders.js';
+import { IDLE_POLL_MS } from '../../state/orders.js';
 import { HEARTBEAT_MS, recentReport } from '../../state/reports.js';
 import type { Memory } from './memory.js';
-
-/** The agent counts as idle (in the steady state) if it needs no polls more often than this. */
-const STEADY_STATE_POLL_MS = 1000;
 
 /**
  * Whether the agent is only monitoring a topology in which nothing changes. In this steady state, the agent does not
@@ -14,11 +12,11 @@ const STEADY_STATE_POLL_MS = 1000;
  * @param again the time until the decision functions are next scheduled to run, in milliseconds
  */
 export function isSteadyState(needs: PollNeeds, again: number): boolean {
-  if (again < STEADY_STATE_POLL_MS) return false;
+  if (again < IDLE_POLL_MS) return false;
   for (const kind in needs) {
     const age = needs[kind as keyof PollNeeds];
     // `confirmed` and `heartbeat` are polled often even in the steady state. The driver checks whether they have changed.
-    if (age !== undefined && age < STEADY_STATE_POLL_MS && kind !== 'confirmed' && kind !== 'heartbeat') return false;
+    if (age !== undefined && age < IDLE_POLL_MS && kind !== 'confirmed' && kind !== 'heartbeat') return false;
   }
   return true;
 }

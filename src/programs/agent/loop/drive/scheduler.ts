@@ -1,9 +1,9 @@
 import { MAX_SLEEP_WHILE_PENDING_MS } from '../../common/periodic.js';
 import type { PollNeeds } from '../../state/orders.js';
+import { IDLE_POLL_MS } from '../../state/orders.js';
 import type { Decision } from '../decide/agent.js';
 import { isSteadyState } from '../decide/steady-state.js';
 
-const PASS_INTERVAL_MS = 1000;
 /** How long the agent of a healthy replica may skip its decision functions. They then run in every fifth pass. */
 const MAX_REST_MS = 4500;
 
@@ -37,7 +37,7 @@ export class Scheduler {
 
   /** Records a pass that has skipped the decision functions, and schedules the next pass. */
   rested(now: number, due: number): void {
-    this.decideAt = Math.min(due, now + PASS_INTERVAL_MS);
+    this.decideAt = Math.min(due, now + IDLE_POLL_MS);
   }
 
   /**

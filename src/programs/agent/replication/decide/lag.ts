@@ -5,12 +5,10 @@
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from '../../state/observed-state.js';
 import { idle, type Step } from '../../state/orders.js';
 import { addressOf } from '../../state/reports.js';
-import { infoAt, localServer, runningInfo } from '../../state/views.js';
+import { ACK_INTERVAL_MS, infoAt, localServer, runningInfo } from '../../state/views.js';
 
 /** The lag up to which a replica counts as in sync if `maxLag` is not set. This is the default of Redis. */
 const DEFAULT_MAX_LAG_MS = 10_000;
-/** INFO reports the age of an acknowledgement in whole seconds. */
-const ACK_AGE_RESOLUTION_MS = 1000;
 /** A replica with this much lag has missed a whole regular poll. The agent then reads that replica's offset directly. */
 const SUSPECT_LAG_MS = 750;
 const SUSPECT_NEEDS = { own: 250, servers: 250 };
@@ -105,7 +103,7 @@ function progressOf(
   for (const link of links) {
     offset = Math.max(offset, link.offset);
     // The offset of a new connection is 0 until its first acknowledgement.
-    if (link.offset > 0) repliedAt = Math.max(repliedAt, measuredAt - link.lagMs - ACK_AGE_RESOLUTION_MS);
+    if (link.offset > 0) repliedAt = Math.max(repliedAt, measuredAt - link.lagMs - ACK_INTERVAL_MS);
   }
   const polled = observed.servers.get(address);
   if (polled?.info?.linkUp && polled.info.replicationId === master.replicationId) {

@@ -1,7 +1,7 @@
 import { awaitsFirstSync } from '../../engine/decide/start.js';
 import { type AgentEvent, event } from '../../state/events.js';
 import type { ObservedState, PodConfig, ServerInfo } from '../../state/observed-state.js';
-import { idle, type Order, type PollNeeds, type Step } from '../../state/orders.js';
+import { IDLE_POLL_MS, idle, type Order, type PollNeeds, type Step } from '../../state/orders.js';
 import { aofIdOf } from '../../state/position.js';
 import { recentReports } from '../../state/reports.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
@@ -9,8 +9,6 @@ import { freshView, infoAt, isDetached, runningInfo } from '../../state/views.js
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */
 const PROMOTABLE_PRIORITY = 100;
-/** The polling interval in the steady state. Urgent changes arrive as events. */
-const STEADY_POLL_MS = 1000;
 /**
  * The polling interval for a replica that is not in sync yet. It is short so that the replica becomes promotable soon.
  */
@@ -121,7 +119,7 @@ function maintainMaster(
   if (observed.plan.persistent && writableEpoch !== undefined) {
     const epoch = writableEpoch;
     // Only an INFO from after the last mark shows whether the data has changed since.
-    const hasNewerInfo = mark && infoAt(observed) - mark.at >= STEADY_POLL_MS * MIN_POLL_GAP_FRACTION;
+    const hasNewerInfo = mark && infoAt(observed) - mark.at >= IDLE_POLL_MS * MIN_POLL_GAP_FRACTION;
     // After a full sync or a rewrite, a file contains no mark until the next one is written.
     const replicas = info.replicas.filter(({ online }) => online).map(({ address }) => address);
     const reported = recentReports(observed).flatMap(({ aofId }) => aofId ?? []);
@@ -142,11 +140,11 @@ function maintainMaster(
     maintenance: { role: 'master', file: holds, mark },
     saved: saved.seenAsMaster ? saved : { ...saved, seenAsMaster: true },
   };
-  const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
+  const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : IDLE_POLL_MS;
   const own =
     isMarkUrgent || (mark?.epoch !== writableEpoch && isFirstMarkDue(observed, writableEpoch))
       ? PROPAGATION_POLL_MS
-      : STEADY_POLL_MS;
+      : IDLE_POLL_MS;
   return { memory, orders, needs: { own, sentinels }, why, log };
 }
 
@@ -176,8 +174,8 @@ function maintainReplica(
 ): Step<MaintenanceState> {
   const log: AgentEvent[] = [];
   const inSync = info.linkUp && !info.syncing && !info.loading;
-  const pollMs = inSync ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
-  const needs: PollNeeds = { own: pollMs, nearest: STEADY_POLL_MS };
+  const pollMs = inSync ? IDLE_POLL_MS : CATCH_UP_POLL_MS;
+  const needs: PollNeeds = { own: pollMs, nearest: IDLE_POLL_MS };
   let { prioritySetAt } = maintenance;
   // The AOF stays up to date until a sync begins. A partial resync begins as soon as the server has a master.
   const mayResume = saved.restart?.substitute === 'snapshot' && !isDetached(info, observed.plan.me);
@@ -187,7 +185,7 @@ function maintainReplica(
   if (inSync && observed.promoteOrdered) orders.push({ do: 'forget-promote' });
   const isWrong = isBehind ? info.priority !== 0 : inSync && info.priority === 0;
   // An INFO from before the last order would still show the old priority.
-  if (isWrong && infoAt(observed) - (prioritySetAt ?? -Infinity) >= STEADY_POLL_MS / 2) {
+  if (isWrong && infoAt(observed) - (prioritySetAt ?? -Infinity) >= IDLE_POLL_MS / 2) {
     const [value, reason] = isBehind ? [0, 'lagging'] : [PROMOTABLE_PRIORITY, 'in-sync'];
     orders.push({ do: 'set-priority', value });
     log.push(event('priority', { value, reason }));

@@ -1,6 +1,6 @@
 import { event } from '../../state/events.js';
 import type { MemberAddress, ObservedSentinel, ObservedState, RestartReason } from '../../state/observed-state.js';
-import { idle, type PollNeeds, type Step } from '../../state/orders.js';
+import { idle, type PollNeeds, PROCESS_ORDER_RETRY_MS, type Step } from '../../state/orders.js';
 import { freshView, isSilent, REPLY_MAX_AGE_MS } from '../../state/views.js';
 
 /**
@@ -34,7 +34,6 @@ const BACK_OFF_RESET_MS = 600_000;
  * restart takes about 22 s, and a rolling update replaces the next pod after 15 s.
  */
 const SENTINELS_SETTLED_MS = 25_000;
-const SENTINEL_KILL_RETRY_MS = 5000;
 
 const WAITING_NEEDS: PollNeeds = { sentinels: 1000 };
 const CLAIMING_NEEDS: PollNeeds = { sentinels: 250, claims: 250 };
@@ -85,7 +84,7 @@ export function decideSentinelRestart(
   let memory = before;
   if (memory.runningSince !== sentinel.since) memory = { restarts: memory.restarts, runningSince: sentinel.since };
   if (memory.restarts > 0 && now - sentinel.since >= BACK_OFF_RESET_MS) memory = { ...memory, restarts: 0 };
-  if (now - (memory.killedAt ?? -Infinity) < SENTINEL_KILL_RETRY_MS)
+  if (now - (memory.killedAt ?? -Infinity) < PROCESS_ORDER_RETRY_MS)
     return idle(memory, 'the local Sentinel was killed');
   const reason = mostUrgentReason(observed, found);
   if (!reason) return withoutClaim({ ...memory, missing: undefined }, 'the local Sentinel needs no restart');

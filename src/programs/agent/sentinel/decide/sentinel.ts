@@ -1,7 +1,7 @@
 import { HANG_TIMEOUT_MS } from '../../health/decide/hang.js';
 import { type AgentEvent, event } from '../../state/events.js';
 import type { MasterView, MemberAddress, ObservedState, SentinelEpochs } from '../../state/observed-state.js';
-import { idle, type Order, type PollNeeds, type Step } from '../../state/orders.js';
+import { idle, type Order, type PollNeeds, PROCESS_ORDER_RETRY_MS, type Step } from '../../state/orders.js';
 import type { SavedMemory } from '../../state/saved-memory.js';
 import { freshView, isOpaque, isSilent, reportedMaster } from '../../state/views.js';
 import { awaitsSentinels, isCutoverPending, PASSIVE_DOWN_AFTER_MS } from './passive.js';
@@ -145,8 +145,6 @@ function isMasterResponding({ servers, now }: ObservedState, master: MemberAddre
   return seen?.contact === 'answered' && seen.info?.role === 'master' && now - (seen.answeredAt ?? -Infinity) < 2500;
 }
 
-/** How long the agent waits before it repeats an order to start the Sentinel. */
-const SENTINEL_ORDER_RETRY_MS = 5000;
 /** The maximum duration of a Sentinel election, regardless of `failover-timeout`. */
 const MAX_ELECTION_MS = 10_000;
 /** How often the other Sentinels are polled while the local Sentinel waits for a possible election to finish. */
@@ -170,7 +168,7 @@ export interface SentinelSupervision {
 function startSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
   const { now, sentinelState: state } = observed;
   const { startedAt, adoptingSince = now } = memory.sentinel;
-  if (startedAt !== undefined && startedAt >= observed.sentinel.since && now - startedAt < SENTINEL_ORDER_RETRY_MS) {
+  if (startedAt !== undefined && startedAt >= observed.sentinel.since && now - startedAt < PROCESS_ORDER_RETRY_MS) {
     return { ...idle(memory, 'start requested'), again: 100 };
   }
   if (state.master !== undefined) {
