@@ -475,9 +475,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-307648d1
-      ConfigMap/application-agent-0ac3573c
-      ConfigMap/application-agent-66fe4cef
+      ConfigMap/application-agent-650282af
+      ConfigMap/application-agent-e28c1dfc
+      ConfigMap/application-agent-4c746ca5
       ConfigMap/application-config-2ec1a474
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -850,11 +850,11 @@ spec:
               - configMap:
                   name: application-config-2ec1a474
               - configMap:
-                  name: application-agent-307648d1
+                  name: application-agent-650282af
               - configMap:
-                  name: application-agent-0ac3573c
+                  name: application-agent-e28c1dfc
               - configMap:
-                  name: application-agent-66fe4cef
+                  name: application-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288

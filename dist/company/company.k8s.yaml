@@ -626,15 +626,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-307648d1
-      ConfigMap/company-agent-0ac3573c
-      ConfigMap/company-agent-66fe4cef
+      ConfigMap/company-agent-650282af
+      ConfigMap/company-agent-e28c1dfc
+      ConfigMap/company-agent-4c746ca5
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-2ec1a474
       ConfigMap/company-verify-3b4d3707
       ConfigMap/company-verify-ae3b8d60
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-6d224dae
+      Job.batch/company-verify-899dc81d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1037,11 +1037,11 @@ spec:
               - configMap:
                   name: company-config-2ec1a474
               - configMap:
-                  name: company-agent-307648d1
+                  name: company-agent-650282af
               - configMap:
-                  name: company-agent-0ac3573c
+                  name: company-agent-e28c1dfc
               - configMap:
-                  name: company-agent-66fe4cef
+                  name: company-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -1318,7 +1318,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-6d224dae
+  name: company-verify-899dc81d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1331,7 +1331,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-cd29fd5a
+        redis-sentinel.cdk8s.io/verifies: company-a53e519f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

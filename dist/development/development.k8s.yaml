@@ -494,13 +494,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-307648d1
-      ConfigMap/development-agent-0ac3573c
-      ConfigMap/development-agent-66fe4cef
+      ConfigMap/development-agent-650282af
+      ConfigMap/development-agent-e28c1dfc
+      ConfigMap/development-agent-4c746ca5
       ConfigMap/development-config-a231c6a8
       ConfigMap/development-verify-3b4d3707
       ConfigMap/development-verify-ae3b8d60
-      Job.batch/development-verify-61f6156e
+      Job.batch/development-verify-0b491d0d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -876,11 +876,11 @@ spec:
               - configMap:
                   name: development-config-a231c6a8
               - configMap:
-                  name: development-agent-307648d1
+                  name: development-agent-650282af
               - configMap:
-                  name: development-agent-0ac3573c
+                  name: development-agent-e28c1dfc
               - configMap:
-                  name: development-agent-66fe4cef
+                  name: development-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -1122,7 +1122,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-61f6156e
+  name: development-verify-0b491d0d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1135,7 +1135,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-cb92200c
+        redis-sentinel.cdk8s.io/verifies: development-31ca8899
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -551,14 +551,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-307648d1
-      ConfigMap/observed-agent-0ac3573c
-      ConfigMap/observed-agent-66fe4cef
+      ConfigMap/observed-agent-650282af
+      ConfigMap/observed-agent-e28c1dfc
+      ConfigMap/observed-agent-4c746ca5
       ConfigMap/observed-config-cb19cee4
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-3b4d3707
       ConfigMap/observed-verify-ae3b8d60
-      Job.batch/observed-verify-78ac9416
+      Job.batch/observed-verify-8a7bfc97
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -979,11 +979,11 @@ spec:
               - configMap:
                   name: observed-config-cb19cee4
               - configMap:
-                  name: observed-agent-307648d1
+                  name: observed-agent-650282af
               - configMap:
-                  name: observed-agent-0ac3573c
+                  name: observed-agent-e28c1dfc
               - configMap:
-                  name: observed-agent-66fe4cef
+                  name: observed-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -2106,10 +2106,8 @@ spec:
               Search the log of the replica's `redis` container for `CRITICAL`, which shows the error, and change the application. After a minute without such a command, one replica restarts and gets a
               full sync. The next one follows after five minutes, and that delay doubles with each repair. To repair a replica sooner, delete its pod.
 
-              The condition can end although the servers still differ:
-
-              - **With only snapshots**, a replica whose pod is deleted can resume with its old data. Wait for the automatic repair instead.
-              - **A replica that becomes master before its repair** keeps its data, and the former master can keep the writes that it lacks. Avoid restarts of the master until a replica is repaired.
+              If such a replica becomes master before its repair, its data becomes the topology's data. The other servers then get the condition, and are repaired in the same way.
+              Until then, reads from them can return keys that the master lacks.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a replica that has skipped a replicated command
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="CommandRejected"}) == 1
           for: 5m
@@ -4702,7 +4700,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-78ac9416
+  name: observed-verify-8a7bfc97
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4715,7 +4713,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-a69f4662 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-14911523 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -507,13 +507,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-307648d1
-      ConfigMap/production-agent-0ac3573c
-      ConfigMap/production-agent-66fe4cef
+      ConfigMap/production-agent-650282af
+      ConfigMap/production-agent-e28c1dfc
+      ConfigMap/production-agent-4c746ca5
       ConfigMap/production-config-4dcc0f41
       ConfigMap/production-verify-3b4d3707
       ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-11e0ff6f
+      Job.batch/production-verify-72589007
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -887,11 +887,11 @@ spec:
               - configMap:
                   name: production-config-4dcc0f41
               - configMap:
-                  name: production-agent-307648d1
+                  name: production-agent-650282af
               - configMap:
-                  name: production-agent-0ac3573c
+                  name: production-agent-e28c1dfc
               - configMap:
-                  name: production-agent-66fe4cef
+                  name: production-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -1143,7 +1143,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-11e0ff6f
+  name: production-verify-72589007
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1156,7 +1156,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-b13b4b25
+        redis-sentinel.cdk8s.io/verifies: production-8340e27a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -609,15 +609,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-307648d1
-      ConfigMap/quickstart-agent-0ac3573c
-      ConfigMap/quickstart-agent-66fe4cef
+      ConfigMap/quickstart-agent-650282af
+      ConfigMap/quickstart-agent-e28c1dfc
+      ConfigMap/quickstart-agent-4c746ca5
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-a231c6a8
       ConfigMap/quickstart-verify-3b4d3707
       ConfigMap/quickstart-verify-ae3b8d60
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-101bf55a
+      Job.batch/quickstart-verify-1f718397
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -996,11 +996,11 @@ spec:
               - configMap:
                   name: quickstart-config-a231c6a8
               - configMap:
-                  name: quickstart-agent-307648d1
+                  name: quickstart-agent-650282af
               - configMap:
-                  name: quickstart-agent-0ac3573c
+                  name: quickstart-agent-e28c1dfc
               - configMap:
-                  name: quickstart-agent-66fe4cef
+                  name: quickstart-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -1271,7 +1271,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-101bf55a
+  name: quickstart-verify-1f718397
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1284,7 +1284,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-b9547b21
+        redis-sentinel.cdk8s.io/verifies: quickstart-aa9b4be4
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -544,13 +544,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-307648d1
-      ConfigMap/secure-agent-0ac3573c
-      ConfigMap/secure-agent-66fe4cef
+      ConfigMap/secure-agent-650282af
+      ConfigMap/secure-agent-e28c1dfc
+      ConfigMap/secure-agent-4c746ca5
       ConfigMap/secure-config-64542dc4
       ConfigMap/secure-verify-3b4d3707
       ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-814b709a
+      Job.batch/secure-verify-fc871276
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1009,11 +1009,11 @@ spec:
               - configMap:
                   name: secure-config-64542dc4
               - configMap:
-                  name: secure-agent-307648d1
+                  name: secure-agent-650282af
               - configMap:
-                  name: secure-agent-0ac3573c
+                  name: secure-agent-e28c1dfc
               - configMap:
-                  name: secure-agent-66fe4cef
+                  name: secure-agent-4c746ca5
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-814b709a
+  name: secure-verify-fc871276
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1310,7 +1310,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-abe13f03
+        redis-sentinel.cdk8s.io/verifies: secure-f0a79481
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
