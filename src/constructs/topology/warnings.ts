@@ -1,3 +1,5 @@
+import { DEFRAGMENTATION_SINCE } from '../../contract/engine/directives.js';
+import { isAtLeast } from '../../contract/versions/version.js';
 import { optionsOf } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { canonicalDirective, knownDirectives, whyManaged } from '../server/managed-directives.js';
@@ -7,9 +9,15 @@ import type { RedisSentinelProps } from './props.js';
 
 /** Returns a message for each combination of props that is valid, but is unlikely to work as intended. */
 export function topologyWarnings(props: RedisSentinelProps): string[] {
-  return [blockedScrapes, blockedServices, unknownDirectives, evictedWrites, crowdedSchedules].flatMap((rule) => [
-    ...rule(props),
-  ]);
+  const rules = [
+    blockedScrapes,
+    blockedServices,
+    unknownDirectives,
+    unsafeDefragmentation,
+    evictedWrites,
+    crowdedSchedules,
+  ];
+  return rules.flatMap((rule) => [...rule(props)]);
 }
 
 function* blockedScrapes({ metrics, network }: RedisSentinelProps): Generator<string> {
@@ -39,6 +47,16 @@ function* unknownDirectives({ redisConfig = {}, engine }: RedisSentinelProps): G
     const fix = suggestion ? `Did you mean ${suggestion}?` : 'Check it with `cdkrs rehearse`.';
     yield `redisConfig.${name} is not a known directive of ${kind}. ${fix} A server does not start with an unknown directive.`;
   }
+}
+
+function* unsafeDefragmentation({ redisConfig = {}, engine, ioThreads = 1 }: RedisSentinelProps): Generator<string> {
+  if (!['true', 'yes'].includes(String(redisConfig.activedefrag))) return;
+  const { kind = 'redis', version } = engine ?? {};
+  const since = DEFRAGMENTATION_SINCE[kind];
+  const fix = 'Remove it, because the agent turns defragmentation on if that is safe.';
+  if (version !== undefined && !isAtLeast(version, since))
+    yield `redisConfig.activedefrag can crash ${kind} before ${since}. ${fix}`;
+  else if (kind === 'redis' && ioThreads > 1) yield `redisConfig.activedefrag can crash redis with ioThreads. ${fix}`;
 }
 
 function* evictedWrites({ profile, maxmemoryPolicy = 'noeviction' }: RedisSentinelProps): Generator<string> {

@@ -30,6 +30,11 @@ test.each([
   ['redisConfig: { log-format: json }', /log-format is not a known directive of redis/],
   ['profile: durable\nmaxmemoryPolicy: allkeys-lru', /deletes keys whose writes `profile: durable` has confirmed/],
   ['profile: strict\nmaxmemoryPolicy: volatile-ttl', /deletes keys whose writes `profile: strict` has confirmed/],
+  [
+    'redisConfig: { activedefrag: true }\nioThreads: 2\nresources: { redis: { cpu: 2 } }',
+    /activedefrag can crash redis with ioThreads/,
+  ],
+  ['redisConfig: { activedefrag: true }\nengine: { redis: "7.4.7" }', /activedefrag can crash redis before 8\.2\.2/],
   [BALANCER, /access\.master is a LoadBalancer, but .* blocks clients outside the cluster/],
   ['access: { read: { type: NodePort } }\nnetwork: { from: [{ podSelector: {} }] }', /access\.read is a NodePort/],
   [backup('schedule: "* 3 * * *"'), /backup\.schedule .* write '0 3 \* \* \*'/],
@@ -41,6 +46,7 @@ test.each([
 test.each([
   'redisConfig: { notify-keyspace-events: Ex, slave-lazy-flush: yes, databases: 16, search-timeout: 100 }',
   'engine: valkey\nredisConfig: { log-format: json }',
+  'redisConfig: { activedefrag: true }',
   'profile: cache\nmaxmemoryPolicy: allkeys-lfu',
   `${BALANCER}\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }`,
   `${BALANCER}\nnetwork: open`,
