@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { KUBELET_BACKOFF_MS } from '../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { Finding } from '../../../src/cli/status/evaluation.js';
 import { Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { restarts, timesLogged } from '../topology/support/agent.js';
@@ -91,6 +92,32 @@ it.for(PERSISTENCE)(
     await expect.poll(withKey, SOON).toHaveLength(2);
   },
 );
+
+it('restarted agents keep skipping and reporting rejected commands', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  await sendRejected(rehearsal, master);
+  await untilReported(rehearsal, 'RENAME');
+  await rehearsal.view.redis(replica, 'CONFIG', 'RESETSTAT');
+  const restartAgent = async () => {
+    const starts = timesLogged(rehearsal, replica, 'agent-started');
+    await rehearsal.container(replica, 'agent').terminate(0);
+    rehearsal.container(replica, 'agent').start();
+    await expect.poll(() => timesLogged(rehearsal, replica, 'agent-started'), SOON).toBeGreaterThan(starts);
+    // Wait until the agent has given its server the role again.
+    await sleep(2000);
+  };
+  await restartAgent();
+  const isReported = ({ condition, message }: Finding) => condition === 'CommandRejected' && message.includes(replica);
+  expect.soft((await evaluated(rehearsal)).findings.some(isReported), 'whether it is still reported').toBe(true);
+
+  await rehearsal.container(master, 'agent').terminate(0);
+  await restartAgent();
+  await sendRejected(rehearsal, master);
+  await rehearsal.view.redis(master, 'SET', 'last', 'value');
+  await expect.poll(() => rehearsal.view.redis(replica, 'GET', 'last').catch(String), SOON).toBe('value');
+  expect(restartsOf(rehearsal)).toEqual([0, 0, 0]);
+});
 
 it.for(PERSISTENCE)('deleting the pod of a replica repairs it: %s', { tags: 'long' }, async ([, props]) => {
   const { rehearsal, master } = await healthyRehearsal(props);

@@ -10,6 +10,10 @@ export interface SavedMemory {
   readonly paused: boolean;
   /** Whether flow control is slowing the master's writers. */
   readonly throttled?: boolean;
+  /** The epoch in whose term the server skips rejected commands, because its master runs the same engine. */
+  readonly skipsRejectedIn?: number;
+  /** Whether the server's data may differ from its master's. `CONFIG RESETSTAT` can erase the server's own count. */
+  readonly hasSkipped?: boolean;
   /** Whether the local Sentinel has not reached the master since it started. */
   readonly patient: boolean;
   /** Set while a server that started without its AOF has not enabled it yet. */

@@ -65,6 +65,8 @@ export interface MemberInput extends Pick<AgentReport, 'replication'> {
   readonly hasLostFile?: boolean;
   /** Whether the replica must wait before it requests another full sync. */
   readonly isSyncHeld?: boolean;
+  /** See `SavedMemory.skipsRejectedIn`. */
+  readonly skipsRejectedIn?: number;
   readonly health?: Pick<AgentReport, 'disk' | 'suspectedEpoch' | 'hasLeftSlowDisk' | 'engine' | 'skipped' | 'repairs'>;
 }
 
@@ -103,7 +105,7 @@ export function decideMember(
 ): MemberMemory {
   if (!member) return withoutRecord(observed, before, round);
   const { ballot, choice, record } = member;
-  const required = roleOf(observed, member, input, before.role.role);
+  const required = roleOf(observed, member, input);
   const isDeposed = required.kind === 'sealed' && runningInfo(observed)?.role === 'master';
   const handover = isDeposed ? round.add('demotion', decideDemotion(observed, member, before.replaced)) : undefined;
   const role = required.kind === 'sealed' && handover?.staysMaster ? { ...required, staysMaster: true } : required;
@@ -180,13 +182,13 @@ function withoutRecord(observed: ObservedState, before: MemberMemory, round: Rou
 }
 
 /** Returns the role that the protocol requires, unless the server has lost the right to accept writes in another way. */
-function roleOf(observed: ObservedState, member: Member, { isSyncHeld }: MemberInput, before: Role | undefined): Role {
+function roleOf(observed: ObservedState, member: Member, { isSyncHeld, skipsRejectedIn }: MemberInput): Role {
   const role = requiredRole(member, observed.server.run);
   if (role.kind === 'follower')
     return {
       ...role,
       isHeld: isSyncHeld || undefined,
-      skipsRejected: skipsRejected(observed, role, before) || undefined,
+      skipsRejected: skipsRejected(observed, role, skipsRejectedIn) || undefined,
     };
   if (role.kind !== 'leader' || !role.isWritable) return role;
   // The master of a demoted site keeps its replicas, so that they receive its last writes.

@@ -82,6 +82,8 @@ function superviseReplication(observed: ObservedState, memory: NextMemory, round
   if (throttled !== wasThrottled && runningInfo(observed)) memory.saved = { ...memory.saved, throttled };
   const rejections = decideRejections(observed, memory.rejections, memory.member.report, memory.lag);
   memory.rejections = round.add('rejected-commands', rejections);
+  const hasSkipped = memory.rejections.rejectedAt !== undefined || undefined;
+  if (hasSkipped !== memory.saved.hasSkipped) memory.saved = { ...memory.saved, hasSkipped };
   const readiness = logFailoverReadiness(observed, memory.failoverReadiness, memory.lag);
   memory.failoverReadiness = round.add('failover-readiness', readiness);
 }
@@ -153,6 +155,7 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
       hasLostFile,
       replication,
       isSyncHeld,
+      skipsRejectedIn: memory.saved.skipsRejectedIn,
       health: healthOf(observed, memory),
     },
     round,
@@ -171,7 +174,18 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
   const { report, isDeposed } = memory.member;
   if (round.hasOrdered('start-server')) {
     const { substitute } = memory.start;
-    memory.saved = { ...memory.saved, seenAsMaster: false, fenced: false, restart: substitute && { substitute } };
+    memory.saved = {
+      ...memory.saved,
+      seenAsMaster: false,
+      fenced: false,
+      skipsRejectedIn: undefined,
+      restart: substitute && { substitute },
+    };
+  }
+  const { role } = memory.member.role;
+  if (role) {
+    const skipsRejectedIn = role.kind === 'follower' && role.skipsRejected ? role.epoch : undefined;
+    if (skipsRejectedIn !== memory.saved.skipsRejectedIn) memory.saved = { ...memory.saved, skipsRejectedIn };
   }
   const isMoving = isDeposed === true || pausesWrites(memory.switchover);
   const fencing = { fence: memory.fence, saved: memory.saved };

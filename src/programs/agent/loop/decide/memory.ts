@@ -86,7 +86,7 @@ export function newMemory(saved: Partial<SavedMemory> = {}): Memory {
     disk: { samples: [] },
     slowMaster: {},
     suspicion: undefined,
-    rejections: {},
+    rejections: { rejectedAt: saved.hasSkipped ? 0 : undefined },
     syncBackoff: {},
     clockStep: {},
     sentinel: { hadDataRecorded: false },

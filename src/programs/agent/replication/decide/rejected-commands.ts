@@ -25,16 +25,16 @@ type Follower = Extract<Role, { kind: 'follower' }>;
 /**
  * Whether a follower skips the commands that it rejects, instead of exiting. A master's engine cannot change during its
  * term, so the last result stays valid while that master's agent is unreachable.
- * @param before the role that the local server was last given
+ * @param skippedIn the last epoch in which the result was true for this server process
  */
-export function skipsRejected(observed: ObservedState, role: Follower, before: Role | undefined): boolean {
+export function skipsRejected(observed: ObservedState, role: Follower, skippedIn: number | undefined): boolean {
   const [own, master] = [runningInfo(observed)?.engine, recentReport(observed, role.master)?.engine];
   if (own !== undefined && master !== undefined) return own === master;
-  return before?.kind === 'follower' && before.epoch === role.epoch && before.skipsRejected === true;
+  return skippedIn === role.epoch;
 }
 
 export interface RejectionMemory {
-  /** The server process to which `count` and `rejectedAt` apply. */
+  /** The server process to which `count` and `rejectedAt` apply. Undefined until a restarted agent has seen that process. */
   readonly run?: string;
   /** The last value of `ServerInfo.rejections`. */
   readonly count?: number;
@@ -91,7 +91,8 @@ function chooseRepair(
 
 function withRejections(observed: ObservedState, before: RejectionMemory, own?: AgentReport): RejectionMemory {
   const { now, server, epochRecord, plan } = observed;
-  const known = before.run === server.run ? before : { run: server.run, repair: before.repair };
+  const isSameProcess = (before.run ?? server.run) === server.run;
+  const known = isSameProcess ? { ...before, run: server.run } : { run: server.run, repair: before.repair };
   const info = runningInfo(observed);
   if (info?.rejections === undefined) return known;
   const memory = { ...known, count: info.rejections };

@@ -11,7 +11,6 @@ import type { AgentReport, ServerInfo } from '../../../../../../src/programs/age
 import { Scene } from '../../support/scene.js';
 
 const FOLLOWER = { kind: 'follower', epoch: 3, master: 0 } as const;
-const SKIPPING = { ...FOLLOWER, skipsRejected: true } as const;
 const MINUTE = 60_000;
 
 const observe = (scene: Scene, ms = 10) => scene.advance(ms).askAll().observed();
@@ -20,10 +19,10 @@ const reportOf = (ordinal: number, fields: Partial<AgentReport> = {}) =>
 
 it.each([
   ['the same engine', 'redis 8', undefined, true],
-  ['another engine', 'redis 9', SKIPPING, false],
+  ['another engine', 'redis 9', 3, false],
   ['an unknown engine', undefined, undefined, false],
-  ['an engine that was the same earlier in this term', undefined, SKIPPING, true],
-  ['an unknown engine, after a term with the same one', undefined, { ...SKIPPING, epoch: 2 }, false],
+  ['an engine that was the same earlier in this term', undefined, 3, true],
+  ['an unknown engine, after a term with the same one', undefined, 2, false],
 ])('whether a replica skips rejected commands of a master with %s', (_, engine, before, expected) => {
   const scene = new Scene({ me: 's1' }).says('s1', { engine: 'redis 8' }).agentSays(0, { engine });
   expect(skipsRejected(observe(scene), FOLLOWER, before)).toBe(expected);
