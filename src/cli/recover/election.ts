@@ -41,7 +41,14 @@ export async function elect(
     if (step) await Promise.allSettled([run(pod.name, 'withdraw')]);
     throw error;
   });
-  const result = await run<ElectionResult>(pod.name, 'result', `${epoch}`, ...(step ? ['--chosen'] : []));
+  const result = await run<ElectionResult>(pod.name, 'result', `${epoch}`, ...(step ? ['--chosen'] : [])).catch(
+    (error: Error) => {
+      if (error.message.includes('No master was elected')) throw error;
+      throw new Error(
+        `${error.message}\nThe promotion may still take effect. Run 'cdkrs recover --check' to see the result.`,
+      );
+    },
+  );
   const master = pods.find(({ name }) => ordinalOf(name) === result.master)?.name ?? pod.name;
   if (step && master !== pod.name)
     throw new Error(`${master} was elected instead of ${pod.name}. Run 'cdkrs recover --check' to see the data.`);

@@ -67,11 +67,14 @@ function advise({ pods, state }: Recovery): { readonly isClear?: boolean; readon
   const best = bestPod(pods);
   const override = (pod = 'POD') => `add --use ${pod} --state ${state}`;
   const missing = missingPods(pods);
-  if (missing)
+  const hasData = pods.some(({ volume }) => volume?.data);
+  if (missing) {
+    const unranked = hasData && !best ? `${whyUnranked(pods)} ` : '';
     return {
-      text: `Wait for ${missing}, which may have newer data. If that data is lost for good, ${override(best?.name)}`,
+      text: `${unranked}Wait for ${missing}, which may have newer data. If that data is lost for good, ${override(best?.name)}`,
     };
-  if (!pods.some(({ volume }) => volume?.data)) {
+  }
+  if (!hasData) {
     if (pods.every(isReadOnly)) return { isClear: true, text: 'No server has data, so the topology will be empty.' };
     return { text: `No server has data. Restore a backup. To start empty instead, ${override(pods[0]?.name)}` };
   }

@@ -27,9 +27,14 @@ export async function surveyVolumes(
   flags: readonly string[] = [],
 ): Promise<VolumeSurvey> {
   const servers = (await observeRunning(name, kubectl)).filter(({ component }) => component === 'server');
-  const describe = async ({ name: pod, agent }: (typeof servers)[number]): Promise<SurveyedPod> => {
+  const describe = async ({ name: pod, agent }: (typeof servers)[number], masterOffset = 0): Promise<SurveyedPod> => {
     if (!agent) return { name: pod, problem: `${pod}: The agent does not reply.` };
-    return runInAgent<VolumeSummary>(kubectl, pod, ['recover', 'describe', ...flags], NO_TIMEOUT).then(
+    return runInAgent<VolumeSummary>(
+      kubectl,
+      pod,
+      ['recover', 'describe', `${masterOffset}`, ...flags],
+      NO_TIMEOUT,
+    ).then(
       (volume) => ({ name: pod, volume }),
       ({ message }: Error) => ({ name: pod, problem: message }),
     );
@@ -37,7 +42,8 @@ export async function surveyVolumes(
   // Even an idle master's offset grows. A replica that is in sync has reached it only if the master is read first.
   const master = servers.find(({ agent: { known } = {} }) => known?.servers[known.plan.me]?.info?.role === 'master');
   const first = master && (await describe(master));
-  const pods = await Promise.all(servers.map((pod) => (first && pod === master ? first : describe(pod))));
+  const offset = first?.volume?.data?.stream?.offset;
+  const pods = await Promise.all(servers.map((pod) => (first && pod === master ? first : describe(pod, offset))));
   const length = Math.max(0, ...pods.map(({ volume }) => volume?.servers ?? 0));
   for (const pod of Array.from({ length }, (_, ordinal) => `${name}-${ordinal}`))
     if (!pods.some((one) => one.name === pod)) pods.push({ name: pod, problem: `${pod}: The pod does not exist.` });

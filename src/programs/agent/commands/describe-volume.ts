@@ -24,8 +24,7 @@ import { DataDirectory } from '../storage/volume.js';
 /** The multiple of its used memory that is left to a running server, for fragmentation and new writes. */
 const MEMORY_RESERVE = 1.5;
 export const AGENT_POLL_MS = 100;
-/** An idle agent polls its server every second. */
-const NEXT_POLL_TIMEOUT_MS = 2000;
+const CATCH_UP_TIMEOUT_MS = 3000;
 
 export interface ReadOptions {
   readonly stopsAtDamage: boolean;
@@ -53,12 +52,14 @@ export async function observeAgent(settings: AgentSettings) {
   };
 }
 
-/** Like `observeAgent`, but waits for the next poll of a replica that is in sync, so that its offset is not outdated. */
-export async function observeNextPoll(settings: AgentSettings): Promise<LocalAgent> {
+/**
+ * Like `observeAgent`, but gives a replica time to reach its master's offset. Even an idle master's offset grows, and
+ * the last poll or a sync that has just ended can be a second behind.
+ */
+export async function observeAtOffset(settings: AgentSettings, masterOffset: number): Promise<LocalAgent> {
   let agent = await observeAgent(settings);
-  const { now, plan } = agent.known;
-  const isOutdated = ({ known, own }: LocalAgent) => own?.hasCaughtUp && Number(known.servers[plan.me]?.infoAt) < now;
-  for (let waitedMs = 0; isOutdated(agent) && waitedMs < NEXT_POLL_TIMEOUT_MS; waitedMs += AGENT_POLL_MS) {
+  const isBehind = ({ info }: LocalAgent) => info?.linkUp && info.offset < masterOffset;
+  for (let waitedMs = 0; isBehind(agent) && waitedMs < CATCH_UP_TIMEOUT_MS; waitedMs += AGENT_POLL_MS) {
     await sleep(AGENT_POLL_MS);
     agent = await observeAgent(settings);
   }
