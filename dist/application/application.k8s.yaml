@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-config-2ec1a474
+  name: application-config-557f5368
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 33554432
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -475,10 +476,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-650282af
-      ConfigMap/application-agent-e28c1dfc
-      ConfigMap/application-agent-4c746ca5
-      ConfigMap/application-config-2ec1a474
+      ConfigMap/application-agent-45fc9c63
+      ConfigMap/application-agent-1d74019f
+      ConfigMap/application-agent-fbe27db9
+      ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -848,13 +849,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-2ec1a474
+                  name: application-config-557f5368
               - configMap:
-                  name: application-agent-650282af
+                  name: application-agent-45fc9c63
               - configMap:
-                  name: application-agent-e28c1dfc
+                  name: application-agent-1d74019f
               - configMap:
-                  name: application-agent-4c746ca5
+                  name: application-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288

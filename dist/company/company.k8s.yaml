@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-config-2ec1a474
+  name: company-config-557f5368
 data:
   launch.sh: |
     #!/bin/sh
@@ -174,6 +174,7 @@ data:
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 33554432
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -626,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-650282af
-      ConfigMap/company-agent-e28c1dfc
-      ConfigMap/company-agent-4c746ca5
+      ConfigMap/company-agent-45fc9c63
+      ConfigMap/company-agent-1d74019f
+      ConfigMap/company-agent-fbe27db9
       ConfigMap/company-auth-47b68310
-      ConfigMap/company-config-2ec1a474
+      ConfigMap/company-config-557f5368
       ConfigMap/company-verify-3b4d3707
       ConfigMap/company-verify-ae3b8d60
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-899dc81d
+      Job.batch/company-verify-f1e5498c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1035,13 +1036,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-2ec1a474
+                  name: company-config-557f5368
               - configMap:
-                  name: company-agent-650282af
+                  name: company-agent-45fc9c63
               - configMap:
-                  name: company-agent-e28c1dfc
+                  name: company-agent-1d74019f
               - configMap:
-                  name: company-agent-4c746ca5
+                  name: company-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1318,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-899dc81d
+  name: company-verify-f1e5498c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1331,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-a53e519f
+        redis-sentinel.cdk8s.io/verifies: company-61386c8d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-config-a231c6a8
+  name: development-config-826b169d
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 8388608
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -494,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-650282af
-      ConfigMap/development-agent-e28c1dfc
-      ConfigMap/development-agent-4c746ca5
-      ConfigMap/development-config-a231c6a8
+      ConfigMap/development-agent-45fc9c63
+      ConfigMap/development-agent-1d74019f
+      ConfigMap/development-agent-fbe27db9
+      ConfigMap/development-config-826b169d
       ConfigMap/development-verify-3b4d3707
       ConfigMap/development-verify-ae3b8d60
-      Job.batch/development-verify-0b491d0d
+      Job.batch/development-verify-d4f9cdc3
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -874,13 +875,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-a231c6a8
+                  name: development-config-826b169d
               - configMap:
-                  name: development-agent-650282af
+                  name: development-agent-45fc9c63
               - configMap:
-                  name: development-agent-e28c1dfc
+                  name: development-agent-1d74019f
               - configMap:
-                  name: development-agent-4c746ca5
+                  name: development-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1122,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-0b491d0d
+  name: development-verify-d4f9cdc3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1135,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-31ca8899
+        redis-sentinel.cdk8s.io/verifies: development-3e11ec89
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-cb19cee4
+  name: observed-config-ca0067cb
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 16777216
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -551,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-650282af
-      ConfigMap/observed-agent-e28c1dfc
-      ConfigMap/observed-agent-4c746ca5
-      ConfigMap/observed-config-cb19cee4
+      ConfigMap/observed-agent-45fc9c63
+      ConfigMap/observed-agent-1d74019f
+      ConfigMap/observed-agent-fbe27db9
+      ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-3b4d3707
       ConfigMap/observed-verify-ae3b8d60
-      Job.batch/observed-verify-8a7bfc97
+      Job.batch/observed-verify-facd6c2d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -977,13 +978,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-cb19cee4
+                  name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-650282af
+                  name: observed-agent-45fc9c63
               - configMap:
-                  name: observed-agent-e28c1dfc
+                  name: observed-agent-1d74019f
               - configMap:
-                  name: observed-agent-4c746ca5
+                  name: observed-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1994,9 +1995,10 @@ spec:
               fragmentation. If the reason is `MaxmemoryLowered`, the master evicts keys or rejects writes earlier than usual,
               and the agent overwrites any `CONFIG SET maxmemory`.
 
-              1. Run `kubectl logs POD -c agent | grep defragmentation-off`. If there is such a line, use a newer version or the official image.
+              1. Run `cdkrs cli observed -- CONFIG GET activedefrag`. If the reply is `no`, remove the reason: use a newer version of the official image and, on Redis, remove `ioThreads`.
               2. Leave more room above `maxmemory`. Raising only `memory` does not help a full server, because the default `maxmemory` grows with it.
-                 Set `maxmemory` to its normal size, and raise `memory`. A cache can set `maxmemory: 45%` instead.
+                 Set `maxmemory` to the value that it has now, and raise `memory`.
+                 A cache with at least 256Mi can set `maxmemory: 45%` instead, and then holds fewer keys.
               3. To remove the fragmentation immediately, delete the pods one at a time, replicas first.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server whose resident memory is near its limit
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ResidentMemoryHigh"}) == 1
@@ -2103,11 +2105,17 @@ spec:
               - **The engine did not replicate an earlier change.** For example, `BITFIELD … OVERFLOW FAIL` can create a key only on the master, and a later `RENAME`
                 of that key fails on the replicas. They then lack the key, and a failover loses it.
 
-              Search the log of the replica's `redis` container for `CRITICAL`, which shows the error, and change the application. After a minute without such a command, one replica restarts and gets a
-              full sync. The next one follows after five minutes, and that delay doubles with each repair. To repair a replica sooner, delete its pod.
+              Until a replica is repaired, only the master may have the key, so avoid a switchover, a rolling update and a restart of the master.
+
+              1. Find the error with `kubectl logs POD -c redis | grep CRITICAL`, and change the application.
+              2. Wait for the repair. After a minute without such a command, one replica restarts and gets a full sync. The next one follows after five minutes, and that
+                 delay doubles with each repair. No repair starts while a replica is missing or lagging, or if `writeSafety` needs all replicas.
+              3. To repair sooner, delete the pod of one replica, and wait until it is in sync before you delete the next.
 
               If such a replica becomes master before its repair, its data becomes the topology's data. The other servers then get the condition, and are repaired in the same way.
               Until then, reads from them can return keys that the master lacks.
+
+              The agent reads the server's counter every second. It misses a rejection if `CONFIG RESETSTAT` or a crash of the pod comes first.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a replica that has skipped a replicated command
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="CommandRejected"}) == 1
           for: 5m
@@ -2255,18 +2263,21 @@ spec:
           annotations:
             description: "A restore, a follow, a repair, or a master that may lack some writes has left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='OldDataKept'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A volume has files that may hold writes which the master lacks: kept or damaged files. The dumps of `restore`, `follow` and
-              `cutover --discard` are reported above 5% of the volume. The agent never deletes these copies.
-              It deletes only those named `covered-…`, which raise no alert.
+              Nothing is failing. Before a server synced from a new master, the agent kept its old files, and they may hold writes that the master lacks.
+              The alert also reports damaged files, and the dumps of `restore`, `follow` and `cutover --discard` if they use over 5% of the volume.
+
+              These copies stay until you delete them, and can contain deleted keys. The agent deletes only those named `covered-…`, which raise
+              no alert: after a day, or sooner if the volume needs the room.
 
               1. List the copies with `cdkrs recover observed --check`.
-              2. If you may need a copy, download it with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
-                 Read it with `redis-server --appendonly yes --appenddirname NAME`, or a dump with `redis-server --dbfilename NAME`.
-                 If the folder contains `dump.rdb`, use `redis-server --dir NAME`.
-              3. Delete the copy with `cdkrs recover observed --delete POD/NAME`.
+              2. If you may need a copy, download it into an empty folder with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
+              3. In that folder, start a server of the same engine and version: `redis-server --port 6390 --save '' --appendonly yes --appenddirname NAME`.
+                 For a dump, replace the last four words with `--dbfilename NAME`, and for a folder that contains `dump.rdb`, with `--dir NAME`.
+              4. Check `redis-cli -p 6390 DBSIZE`, because a server with a misspelled name starts empty. Then copy the keys that you need, with `DUMP` and `RESTORE`.
+              5. Delete the copy with `cdkrs recover observed --delete POD/NAME`.
 
-              To replace **all** current data with a copy instead, run `cdkrs recover observed --restore POD/NAME`. The current data becomes a kept copy, and writes
-              stop while the server loads. Add `--check` to only count the keys.
+              To replace **all** current data with a copy instead, run `cdkrs recover observed --restore POD/NAME`. The current data, with every write since the outage, becomes
+              a kept copy, and writes stop while the server loads. Add `--check` to only count the keys.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} keeps copies of old data on its volume
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="OldDataKept"}) == 1
           for: 30m
@@ -4700,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-8a7bfc97
+  name: observed-verify-facd6c2d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4713,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-14911523 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-64364845 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-config-4dcc0f41
+  name: production-config-06ccc8f1
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 33554432
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -507,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-650282af
-      ConfigMap/production-agent-e28c1dfc
-      ConfigMap/production-agent-4c746ca5
-      ConfigMap/production-config-4dcc0f41
+      ConfigMap/production-agent-45fc9c63
+      ConfigMap/production-agent-1d74019f
+      ConfigMap/production-agent-fbe27db9
+      ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-3b4d3707
       ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-72589007
+      Job.batch/production-verify-9ad2e6a5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -885,13 +886,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-4dcc0f41
+                  name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-650282af
+                  name: production-agent-45fc9c63
               - configMap:
-                  name: production-agent-e28c1dfc
+                  name: production-agent-1d74019f
               - configMap:
-                  name: production-agent-4c746ca5
+                  name: production-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1143,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-72589007
+  name: production-verify-9ad2e6a5
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1156,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-8340e27a
+        redis-sentinel.cdk8s.io/verifies: production-f61e2c9b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

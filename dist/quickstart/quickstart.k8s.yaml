@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-config-a231c6a8
+  name: quickstart-config-826b169d
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 8388608
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -609,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-650282af
-      ConfigMap/quickstart-agent-e28c1dfc
-      ConfigMap/quickstart-agent-4c746ca5
+      ConfigMap/quickstart-agent-45fc9c63
+      ConfigMap/quickstart-agent-1d74019f
+      ConfigMap/quickstart-agent-fbe27db9
       ConfigMap/quickstart-auth-47b68310
-      ConfigMap/quickstart-config-a231c6a8
+      ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-3b4d3707
       ConfigMap/quickstart-verify-ae3b8d60
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-1f718397
+      Job.batch/quickstart-verify-d582b855
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -994,13 +995,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-config-a231c6a8
+                  name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-650282af
+                  name: quickstart-agent-45fc9c63
               - configMap:
-                  name: quickstart-agent-e28c1dfc
+                  name: quickstart-agent-1d74019f
               - configMap:
-                  name: quickstart-agent-4c746ca5
+                  name: quickstart-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1271,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-1f718397
+  name: quickstart-verify-d582b855
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1284,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-aa9b4be4
+        redis-sentinel.cdk8s.io/verifies: quickstart-d61f3c77
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-64542dc4
+  name: secure-config-96a3e539
 data:
   launch.sh: |
     #!/bin/sh
@@ -172,6 +172,7 @@ data:
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
+    aof-timestamp-enabled yes
     repl-backlog-size 33554432
     repl-backlog-ttl 0
     repl-diskless-sync yes
@@ -544,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-650282af
-      ConfigMap/secure-agent-e28c1dfc
-      ConfigMap/secure-agent-4c746ca5
-      ConfigMap/secure-config-64542dc4
+      ConfigMap/secure-agent-45fc9c63
+      ConfigMap/secure-agent-1d74019f
+      ConfigMap/secure-agent-fbe27db9
+      ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-3b4d3707
       ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-fc871276
+      Job.batch/secure-verify-84d6887b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1007,13 +1008,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-64542dc4
+                  name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-650282af
+                  name: secure-agent-45fc9c63
               - configMap:
-                  name: secure-agent-e28c1dfc
+                  name: secure-agent-1d74019f
               - configMap:
-                  name: secure-agent-4c746ca5
+                  name: secure-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-fc871276
+  name: secure-verify-84d6887b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1310,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-f0a79481
+        redis-sentinel.cdk8s.io/verifies: secure-afa6a162
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

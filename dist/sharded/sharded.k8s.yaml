@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-650282af
-      ConfigMap/shard-a-agent-e28c1dfc
-      ConfigMap/shard-a-agent-4c746ca5
+      ConfigMap/shard-a-agent-45fc9c63
+      ConfigMap/shard-a-agent-1d74019f
+      ConfigMap/shard-a-agent-fbe27db9
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-650282af
+                  name: shard-a-agent-45fc9c63
               - configMap:
-                  name: shard-a-agent-e28c1dfc
+                  name: shard-a-agent-1d74019f
               - configMap:
-                  name: shard-a-agent-4c746ca5
+                  name: shard-a-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-650282af
-      ConfigMap/shard-b-agent-e28c1dfc
-      ConfigMap/shard-b-agent-4c746ca5
+      ConfigMap/shard-b-agent-45fc9c63
+      ConfigMap/shard-b-agent-1d74019f
+      ConfigMap/shard-b-agent-fbe27db9
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-650282af
+                  name: shard-b-agent-45fc9c63
               - configMap:
-                  name: shard-b-agent-e28c1dfc
+                  name: shard-b-agent-1d74019f
               - configMap:
-                  name: shard-b-agent-4c746ca5
+                  name: shard-b-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-650282af
-      ConfigMap/shard-c-agent-e28c1dfc
-      ConfigMap/shard-c-agent-4c746ca5
+      ConfigMap/shard-c-agent-45fc9c63
+      ConfigMap/shard-c-agent-1d74019f
+      ConfigMap/shard-c-agent-fbe27db9
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-650282af
+                  name: shard-c-agent-45fc9c63
               - configMap:
-                  name: shard-c-agent-e28c1dfc
+                  name: shard-c-agent-1d74019f
               - configMap:
-                  name: shard-c-agent-4c746ca5
+                  name: shard-c-agent-fbe27db9
         - name: auth
           secret:
             defaultMode: 288

@@ -68,6 +68,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   appendfsync: "Set 'persistence.appendOnly.fsync' instead.",
   'aof-load-truncated': 'A server must be able to start after a crash has truncated its append-only file.',
   'aof-use-rdb-preamble': 'An append-only file with an RDB preamble loads several times faster.',
+  'aof-timestamp-enabled': 'The agent needs the timestamps to decide whether old files may have lost writes.',
   save: "Set 'persistence.snapshots.save' instead.",
   rdbcompression: 'The agent reads the RDB file, and expects the default format.',
   rdbchecksum: 'The agent reads the RDB file, and expects the default format.',
@@ -104,6 +105,7 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
   'repl-timeout': '20',
   'aof-load-truncated': 'yes',
   'aof-use-rdb-preamble': 'yes',
+  'aof-timestamp-enabled': 'yes',
   rdbcompression: 'yes',
   rdbchecksum: 'yes',
   'enable-debug-command': 'no',
@@ -214,7 +216,7 @@ const COMMON_DIRECTIVES = `
   acllog-max-len active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes
   active-defrag-max-scan-fields active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort
   activedefrag activerehashing always-show-logo aof-disable-auto-gc aof-rewrite-cpulist aof-rewrite-incremental-fsync
-  aof-timestamp-enabled aof_rewrite_cpulist auto-aof-rewrite-min-size auto-aof-rewrite-percentage bgsave-cpulist
+  aof_rewrite_cpulist auto-aof-rewrite-min-size auto-aof-rewrite-percentage bgsave-cpulist
   bgsave_cpulist bio-cpulist bio_cpulist busy-reply-threshold client-query-buffer-limit crash-log-enabled
   crash-memcheck-enabled disable-thp dynamic-hz hash-max-listpack-entries hash-max-listpack-value
   hash-max-ziplist-entries hash-max-ziplist-value hide-user-data-from-log hll-sparse-max-bytes hz ignore-warnings

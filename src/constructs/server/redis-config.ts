@@ -190,6 +190,7 @@ export class RedisConfig {
       ['appendfsync', this.props.fsync],
       // A file that starts with an RDB snapshot loads several times faster.
       ['aof-use-rdb-preamble', 'yes'],
+      ['aof-timestamp-enabled', 'yes'],
       // The append-only file holds every acknowledged write, so a failed snapshot loses nothing. With Redis' default of
       // `yes`, a failed snapshot would stop writes on a master, and crash a replica at the next write ("Replica was
       // unable to write command to disk").

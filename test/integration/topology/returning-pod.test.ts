@@ -23,6 +23,7 @@ const EARLY = valuesOf('key', 1, 1000, 'early');
 const MISSED = valuesOf('key', 1, 1000, 'missed');
 const SINCE_RECOVERY = valuesOf('new', 1, 10, 'recovered');
 const MARK_WAIT_MS = 2500;
+const LONG_AGO_MS = 13_000;
 
 /** Makes one server miss writes and switchovers, stops all pods, and starts two of them. One has a new volume. */
 async function loseCurrentCopies(rehearsal: Rehearsal, switchovers = 0): Promise<void> {
@@ -48,18 +49,18 @@ async function promoteStale(rehearsal: Rehearsal): Promise<void> {
 }
 
 /** Writes to the promoted server, lets the pod return, and checks that no write is lost. */
-async function expectBothHistories(rehearsal: Rehearsal): Promise<void> {
+async function expectBothHistories(rehearsal: Rehearsal, returning = RETURNING): Promise<void> {
   const isWritten = () => writeTo(rehearsal, STALE, SINCE_RECOVERY).then(() => true);
   await rehearsal.until(isWritten, `${STALE} refuses writes`, { everyMs: 200 });
-  await startAgentFirst(rehearsal, RETURNING);
+  await startAgentFirst(rehearsal, returning);
   expect(await rehearsal.healthy()).toBe(STALE);
-  await untilServed(rehearsal, RETURNING, { ...EARLY, ...SINCE_RECOVERY });
-  await untilLogged(rehearsal, 'files-kept', [RETURNING], 15_000);
-  const folders = keptFolders(rehearsal).filter((folder) => folder.includes(RETURNING));
+  await untilServed(rehearsal, returning, { ...EARLY, ...SINCE_RECOVERY });
+  await untilLogged(rehearsal, 'files-kept', [returning], 15_000);
+  const folders = keptFolders(rehearsal).filter((folder) => folder.includes(returning));
   expect(folders).toHaveLength(1);
   expect(countLacking(await valuesInKept(`${folders[0]}`), MISSED)).toBe(0);
   await untilEvaluated(rehearsal, ({ findings }) =>
-    findings.some(({ condition, message }) => condition === 'OldDataKept' && message.includes(RETURNING)),
+    findings.some(({ condition, message }) => condition === 'OldDataKept' && message.includes(returning)),
   );
 }
 
@@ -87,22 +88,33 @@ it.each([2, 3, 4])('follows a forced master that has missed %i switchovers, in d
   await expectBothHistories(rehearsal);
 });
 
-it.runIf(canDropPackets())('keeps the files of a master that a replica behind a partition has replaced', async () => {
-  const rehearsal = await rehearsed();
+it.runIf(canDropPackets()).each([
+  ['a master', RETURNING, undefined],
+  ['a master whose agent has just exited', RETURNING, 2000],
+  ['a master whose agent exited long ago', RETURNING, LONG_AGO_MS],
+  ["a replica whose master's agent exited long ago", LOST, LONG_AGO_MS],
+])('keeps the files of %s, if a replica behind a partition takes over', async (_, survivor, agentDownMs) => {
+  const rehearsal = await rehearsed({}, SOON);
   const network = new RehearsalNetwork(rehearsal);
   onTestFinished(() => network.close());
   rehearsal.start();
   await writeTo(rehearsal, await rehearsal.healthy(), EARLY, rehearsal.servers);
+  await sleep(MARK_WAIT_MS);
+  if (agentDownMs) await rehearsal.container(RETURNING, 'agent').terminate(0);
+  // Messages raise the offset of the stale server by more than the size of the writes that it misses.
+  if (agentDownMs === LONG_AGO_MS) await rehearsal.view.redis(RETURNING, 'PUBLISH', 'channel', 'x'.repeat(100_000));
+  await sleep(agentDownMs ?? 0);
   const heal = network.drop(...network.linksOf(STALE));
   await writeTo(rehearsal, RETURNING, MISSED, [LOST]);
   await sleep(15_000);
   // The kernel would deliver the writes in the dead master's socket after the partition.
   await rehearsal.view.redis(STALE, 'CLIENT', 'KILL', 'TYPE', 'master');
   await Promise.all([RETURNING, LOST].map((pod) => rehearsal.crashPod(pod)));
-  rehearsal.loseVolume(LOST);
+  const wiped = survivor === LOST ? RETURNING : LOST;
+  rehearsal.loseVolume(wiped);
   heal();
-  await startAgentFirst(rehearsal, LOST);
-  await expectBothHistories(rehearsal);
+  await startAgentFirst(rehearsal, wiped);
+  await expectBothHistories(rehearsal, survivor);
 });
 
 it('copies its files if the volume has no hard links', async () => {

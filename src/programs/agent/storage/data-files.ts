@@ -22,7 +22,7 @@ export interface DataSource {
 
 export interface CheckedData
   extends Pick<VolumeData, 'position' | 'repair' | 'fault' | 'foreign'>,
-    Partial<Pick<CheckedIncrements, 'markedWritesEnd' | 'isIdle'>> {
+    Partial<Pick<CheckedIncrements, 'markedWritesEnd' | 'isIdle' | 'unmarkedSeconds'>> {
   /** The path of the snapshot, or of the AOF's base file. */
   readonly base?: string;
   readonly increments: readonly CheckedIncrement[];

@@ -32,7 +32,7 @@ export interface CheckedIncrement {
   readonly lostBytes: number;
 }
 
-export interface CheckedIncrements extends Pick<MarkScanner, 'markedWritesEnd' | 'isIdle'> {
+export interface CheckedIncrements extends Pick<MarkScanner, 'markedWritesEnd' | 'isIdle' | 'unmarkedSeconds'> {
   readonly files: readonly CheckedIncrement[];
   /** The end of the last complete command. After damage, it is exact only if a mark follows the damage. */
   readonly position: FilePosition;
@@ -65,8 +65,8 @@ export async function checkIncrements(
   }
   const hasLostWrites = files.some(({ lostBytes }) => lostBytes > 0);
   const repair = hasLostWrites ? 'shortened' : files.some(isTorn) ? 'torn' : undefined;
-  const { position, markedWritesEnd, isIdle } = scanner;
-  return { files, position, markedWritesEnd, isIdle, fault, repair };
+  const { position, markedWritesEnd, isIdle, unmarkedSeconds } = scanner;
+  return { files, position, markedWritesEnd, isIdle, unmarkedSeconds, fault, repair };
 }
 
 function isTorn({ end, size, lostBytes }: CheckedIncrement): boolean {

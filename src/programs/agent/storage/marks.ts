@@ -103,6 +103,9 @@ export class MarkScanner {
    * An idle master's offset keeps growing, so the last mark itself does not show that.
    */
   markedWritesEnd?: number;
+  /** The last timestamp so far, and the one that preceded the last mark, in Unix seconds. */
+  private writtenAt = 0;
+  private markedAt = 0;
   private mark?: Omit<FilePosition, 'bytes'>;
   /** The total size of the complete writes that follow `mark`. */
   private bytes = 0;
@@ -128,6 +131,11 @@ export class MarkScanner {
   /** Whether no write of a client follows the last mark. */
   get isIdle(): boolean {
     return this.mark !== undefined && this.bytes <= MARK_END_BYTES;
+  }
+
+  /** The seconds from the last mark to the last write. It is 0 for a file without timestamps. */
+  get unmarkedSeconds(): number {
+    return this.mark && this.markedAt > 0 ? this.writtenAt - this.markedAt : 0;
   }
 
   /** Counts bytes that cannot be parsed. The position is then only an estimate until the next mark. */
@@ -201,8 +209,10 @@ export class MarkScanner {
       this.isAfterValue = true;
       return at + number;
     }
-    if (isTimestamp) this.commit(position + at);
-    else this.argumentsLeft = number;
+    if (isTimestamp) {
+      this.writtenAt = number;
+      this.commit(position + at);
+    } else this.argumentsLeft = number;
     return number > 0 ? at : this.stopAt(at);
   }
 
@@ -253,7 +263,10 @@ export class MarkScanner {
 
   private commit(end: number): void {
     if (this.isInTransaction) return;
-    if (this.nextMark && this.nextMark !== this.mark) this.markedWritesEnd = this.endOfWritesBefore(this.nextMark);
+    if (this.nextMark && this.nextMark !== this.mark) {
+      this.markedWritesEnd = this.endOfWritesBefore(this.nextMark);
+      this.markedAt = this.writtenAt;
+    }
     this.mark = this.nextMark;
     this.bytes = this.nextBytes;
     this.end = end;

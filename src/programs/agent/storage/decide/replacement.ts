@@ -8,6 +8,9 @@ import type { ObservedState, ServerInfo } from '../../state/observed-state.js';
 import { storedData } from '../../state/position.js';
 import { addressOf } from '../../state/reports.js';
 
+/** The longest time between two marks of a running agent, in whole seconds: while clients write, and on an idle master. */
+const MAX_MARK_GAP = { writing: 2, idle: 12 };
+
 /** The data in a server's files. */
 export interface DataNote {
   /** The last term in which the server had current data. It has no master if that term is unknown. */
@@ -90,10 +93,14 @@ export interface CopyEnd {
   readonly position: FilePosition;
   /** See `MarkScanner.markedWritesEnd`. */
   readonly markedWritesEnd?: number;
+  /** See `MarkScanner.unmarkedSeconds`. */
+  readonly unmarkedSeconds?: number;
 }
 
 /**
  * Whether a running server has the writes of a copy, except for those that an ordinary failover may lose.
+ *
+ * **Invariant: a mark stands for the end of a copy only if that mark is recent.** A master without an agent writes no marks.
  * @param next the term of the server's data, as its master has recorded it
  */
 export function isCovered(
@@ -112,9 +119,14 @@ export function isCovered(
   const received = term.isWritable || !stream ? undefined : { ...stream, since: 0 };
   const stored = storedData({ ...observed, data: { there: true, position: end.position, received } });
   const position = storedPosition({ ...epochRecord, term }, plan.ordinal, stored);
-  const settled = end.position.epoch === term.epoch ? end.markedWritesEnd : position.estimate;
+  const { markedWritesEnd, unmarkedSeconds = 0 } = end;
+  const marked = unmarkedSeconds <= MAX_MARK_GAP.writing ? markedWritesEnd : undefined;
+  const settled = end.position.epoch === term.epoch ? marked : position.estimate;
   // A proven election has every confirmed write, and a source sends a new head the writes that it lacks.
   const mayLoseWrites = term.isWritable ? plan.strict : !next.isWritable;
+  // Offsets also count Pub/Sub messages, which files lack. Long after a mark, those can outweigh any missing writes.
+  if (term.isWritable && !mayLoseWrites && next.epoch !== term.epoch && unmarkedSeconds > MAX_MARK_GAP.idle)
+    return false;
   return isInherited({ term, position, streamId: stream?.id, neededOffset: mayLoseWrites ? 0 : settled }, next);
 }
 

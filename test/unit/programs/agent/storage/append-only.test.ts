@@ -91,6 +91,13 @@ it('does not count timestamp annotations (aof-timestamp-enabled), which differ b
   expect(await positionOf(`${mark('4/200')}${INCR}`, `${one}${SELECT}${INCR}`)).toEqual(plain);
 });
 
+it('measures the time from the last mark to the last write', async () => {
+  const at = (second: number) => `#TS:${1_766_079_000 + second}\r\n`;
+  const file = `${at(0)}${mark('4/200')}${at(5)}${mark('4/300')}${INCR}${at(25)}${INCR}`;
+  expect(await check([file])).toMatchObject({ unmarkedSeconds: 20 });
+  expect(await check([`${mark('4/200')}${INCR}`])).toMatchObject({ unmarkedSeconds: 0 });
+});
+
 it('counts a binary value of any size, but not a truncated command, which the server also drops', async () => {
   const large = command('SET', 'large', randomBytes(9_000_000).toString('latin1'));
   expect(await positionOf(`${mark('4/200')}${large}`)).toMatchObject({ epoch: 4, bytes: REST + large.length });

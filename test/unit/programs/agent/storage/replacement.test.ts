@@ -46,6 +46,18 @@ it.each<[string, string, boolean, Term, boolean]>([
   expect(isCovered(observed, next, SYNCED, OLD, end)).toBe(expected);
 });
 
+it.each([
+  ['2 s', 's0', 2, 500, true],
+  ['3 s, which the new master lacks', 's0', 3, 998, false],
+  ['3 s, which the new master has', 's0', 3, 999, true],
+  ['13 s', 's0', 13, 9999, false],
+  ['13 s on a replica', 's1', 13, 9999, false],
+])('labels a copy whose last mark is followed by writes for %s', (_, me, unmarkedSeconds, reached, expected) => {
+  const observed = { ...new Scene({ me, strict: false }).observed(), epochRecord: recordOf(4, 2) };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, unmarkedSeconds };
+  expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
+});
+
 it('does not date the files by a term that the server has joined without a sync', () => {
   const observed = {
     ...new Scene({ me: 's0' }).observed(),
