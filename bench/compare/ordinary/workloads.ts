@@ -78,6 +78,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'slow-replicas': {
     title: 'Twice a second, `ZUNIONSTORE` copies 300,000 members. The replicas have 20% of a CPU',
     isHeavy: true,
+    acceptedDifference:
+      'In both systems, `min-replicas-max-lag` refuses writes until a replica has executed its backlog, which bounds the loss in a failover. Each copy that was accepted before adds about 1.3 s, so the pause varies by seconds between trials.',
     prepare: (traffic) => traffic.populate(300_000, "redis.call('ZADD', 'scores', i, i)"),
     run(traffic) {
       traffic.limitCpu(traffic.replicas, 200);

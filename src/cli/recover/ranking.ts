@@ -1,6 +1,7 @@
 import { type CopySummary, hasLabel, type VolumeSummary } from '../../contract/recovery.js';
 import { alignColumns } from '../../contract/table.js';
 import { bytesText } from '../../contract/workload.js';
+import { listed } from '../shared/phrases.js';
 
 /** One server's pod. It has a `problem` instead of a `volume` if the volume could not be read. */
 export interface SurveyedPod {
@@ -37,7 +38,7 @@ export function whyUnranked(pods: readonly SurveyedPod[]): string {
   const unclear = copies.filter((one) =>
     copies.some((other) => one !== other && compareLosses(one, other) === undefined),
   );
-  const names = (unclear.length > 0 ? unclear : copies).map(({ pod }) => pod.name).join(' and ');
+  const names = listed((unclear.length > 0 ? unclear : copies).map(({ pod }) => pod.name));
   return `No server is recommended, because the files of ${names} do not show which lacks fewer writes.`;
 }
 

@@ -117,7 +117,14 @@ class DamagedTopology {
   }
 
   private async followRunbook(): Promise<string> {
-    const { stdout, stderr } = await commandFor(this.rehearsal).run(['recover', 'cache', '--yes']);
+    const recover = (...options: string[]) => commandFor(this.rehearsal).run(['recover', 'cache', '--yes', ...options]);
+    const first = await recover();
+    // If no file has a mark left, the operator chooses. This test only adds keys, so their number decides.
+    const [, state] = /No server is recommended.*--state (\w+)/.exec(first.stderr) ?? [];
+    const [fullest] = [...first.stdout.matchAll(/^(cache-\d) +stopped +(\d+)/gm)].sort(
+      (a, b) => Number(b[2]) - Number(a[2]),
+    );
+    const { stdout, stderr } = state ? await recover('--use', `${fullest?.[1]}`, '--state', state) : first;
     expect(stdout, stderr).toContain('as announced');
     return stdout;
   }
