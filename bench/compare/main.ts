@@ -19,7 +19,7 @@ import { ignoreSubscriptionTimeouts } from './clients/connect.js';
 import { measureIdle, measureThroughput } from './costs.js';
 import { appliesTo, FAULTS } from './faults.js';
 import { runWorkloads, type WorkloadSelection } from './ordinary/part.js';
-import { differencesIn, type WorkloadTrial, workloadTables } from './ordinary/table.js';
+import { differencesIn, reasonFor, type WorkloadTrial, workloadTables } from './ordinary/table.js';
 import { WORKLOADS } from './ordinary/workloads.js';
 import { addToRecord, type ComparisonTrial, conditionsNow, type ReportTrial, readRecord } from './record.js';
 import { type System, systemsOf } from './systems.js';
@@ -121,7 +121,7 @@ async function runOrdinaryDays(selection: WorkloadSelection, keep = false): Prom
   console.log(workloadTables(trials));
   return (
     trials.some(({ system, error }) => PROFILES.includes(system) && error) ||
-    differencesIn(trials).some(({ workload }) => !WORKLOADS[workload]?.acceptedDifference)
+    differencesIn(trials).some((difference) => !reasonFor(difference))
   );
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { filled } from '../../../test/e2e/faults/report.js';
 import { read } from '../../../test/repository/docs/support/pages.js';
 import { readRecord } from '../record.js';
-import { differencesIn, type WorkloadTrial, workloadTables } from './table.js';
+import { differencesIn, reasonFor, type WorkloadTrial, workloadTables } from './table.js';
 
 function trial(system: string, changes: Partial<WorkloadTrial> = {}): WorkloadTrial {
   const conditions = { commit: 'a', platform: 'Redis', date: 'today', loadAverage: 1 };
@@ -26,6 +26,12 @@ it.each<[Partial<WorkloadTrial>, string[]]>([
 ])('one trial of three with %j differs from plain Sentinel in %j', (changes, expected) => {
   const trials = [trial('plain cache'), trial('cache'), trial('cache', changes), trial('cache')];
   expect(differencesIn(trials).flatMap(({ counts, pauses }) => [...counts, ...pauses])).toEqual(expected);
+});
+
+it('an accepted difference excuses no other one in the same workload', () => {
+  const difference = { workload: 'servers-killed', profile: 'default', counts: ['`NOREPLICAS`'], pauses: [] };
+  expect(reasonFor(difference)).toContain('min-replicas-to-write');
+  expect(reasonFor({ ...difference, pauses: ['writes pause for 30.0 s longer'] })).toBeUndefined();
 });
 
 it('a workload without trials does not count as passed', () => {

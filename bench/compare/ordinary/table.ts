@@ -50,6 +50,12 @@ export function differencesIn(trials: Trials): Difference[] {
   );
 }
 
+/** Returns why a difference is accepted, or undefined if any part of it is not. */
+export function reasonFor({ workload, counts, pauses }: Difference): string | undefined {
+  const { pattern, reason } = WORKLOADS[workload]?.acceptedDifference ?? {};
+  return [...counts, ...pauses].every((part) => pattern?.test(part)) ? reason : undefined;
+}
+
 /** Returns the conditions of the trials, the worst figures of each workload and system, and the differences. */
 export function workloadTables(trials: Trials): string {
   if (trials.length === 0) return 'No workload has been run.';
@@ -58,8 +64,9 @@ export function workloadTables(trials: Trials): string {
     `\`${name}\`: ${title}`,
     ...systems.map((system) => cellOf(worstOf(trials, name, system))),
   ]);
-  const differences = differencesIn(trials).map(({ workload, profile, counts, pauses }) => {
-    const reason = WORKLOADS[workload]?.acceptedDifference ?? '**This difference is not intended.**';
+  const differences = differencesIn(trials).map((difference) => {
+    const { workload, profile, counts, pauses } = difference;
+    const reason = reasonFor(difference) ?? '**This difference is not intended.**';
     return `- \`${profile}\` in \`${workload}\`: ${[...counts, ...pauses].join(', ')}. ${reason}`;
   });
   return [

@@ -97,7 +97,8 @@ export class WorkloadRunner {
     probe.stop();
     traffic.close();
     // A restart changes the backoff, and a heavy workload leaves replication and AOF rewrites behind.
-    if (result.restarts > 0 || result.masterChanges > 0 || result.error || workload.isHeavy) await this.stop(result);
+    if (result.restarts > 0 || result.masterChanges > 0 || result.error || workload.isHeavy)
+      await this.stop(result, workload);
     return result;
   }
 
@@ -105,9 +106,10 @@ export class WorkloadRunner {
     await Promise.all([this.probe.close(), this.rehearsal?.close()]);
   }
 
-  private async stop({ error }: WorkloadFigures): Promise<void> {
-    if (error) console.error(`The logs of ${this.system.name} are in ${this.rehearsal?.folder}.`);
-    await this.rehearsal?.close({ keep: error !== undefined });
+  private async stop({ error, restarts }: WorkloadFigures, { restartsServers }: Workload): Promise<void> {
+    const keep = error !== undefined || (restarts > 0 && !restartsServers);
+    if (keep) console.error(`The logs of ${this.system.name} are in ${this.rehearsal?.folder}.`);
+    await this.rehearsal?.close({ keep });
     this.rehearsal = undefined;
   }
 }

@@ -21,14 +21,22 @@ export interface Workload {
   readonly missing?: string;
   /** Whether the workload needs the machine's CPUs, so that the systems must take turns. @default false */
   readonly isHeavy?: true;
-  /** Why `default` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
-  readonly acceptedDifference?: string;
+  /** Whether the workload itself restarts containers. Otherwise, the logs of a trial with a restart are kept. @default false */
+  readonly restartsServers?: true;
+  /** The one way in which `default` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
+  readonly acceptedDifference?: { readonly pattern: RegExp; readonly reason: string };
   /** Runs before the measurement, and before the probe connects. */
   prepare?(traffic: Traffic): Promise<unknown>;
   run(traffic: Traffic): Promise<unknown>;
   /** Removes whatever would keep any system from accepting writes again. */
   finish?(traffic: Traffic): Promise<unknown>;
 }
+
+const FIRST_WRITE_REFUSED = {
+  pattern: /^`NOREPLICAS`$/,
+  reason:
+    'In both systems, `min-replicas-to-write` refuses writes until a replica has connected to the restarted master. A client gets this error only if it reconnects first.',
+};
 
 export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'growing-values': {
@@ -78,8 +86,11 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'slow-replicas': {
     title: 'Twice a second, `ZUNIONSTORE` copies 300,000 members. The replicas have 20% of a CPU',
     isHeavy: true,
-    acceptedDifference:
-      'In both systems, `min-replicas-max-lag` refuses writes until a replica has executed its backlog, which bounds the loss in a failover. Each copy that was accepted before adds about 1.3 s, so the pause varies by seconds between trials.',
+    acceptedDifference: {
+      pattern: /^writes pause/,
+      reason:
+        'In both systems, `min-replicas-max-lag` refuses writes until a replica has executed its backlog, which bounds the loss in a failover. Each copy that was accepted before adds about 1.3 s, so the pause varies by seconds between trials.',
+    },
     prepare: (traffic) => traffic.populate(300_000, "redis.call('ZADD', 'scores', i, i)"),
     run(traffic) {
       traffic.limitCpu(traffic.replicas, 200);
@@ -99,6 +110,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'servers-killed': {
     title: 'All three server processes are killed, and restart',
     isHeavy: true,
+    restartsServers: true,
+    acceptedDifference: FIRST_WRITE_REFUSED,
     async run({ rehearsal }) {
       for (const pod of rehearsal.servers) rehearsal.killServer(pod);
     },
@@ -106,6 +119,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'pods-deleted': {
     title: 'All pods are deleted together',
     isHeavy: true,
+    acceptedDifference: FIRST_WRITE_REFUSED,
     run: ({ rehearsal }) =>
       Promise.all(rehearsal.pods.map((pod) => rehearsal.deletePod(pod).then(() => rehearsal.start([pod])))),
   },
@@ -120,8 +134,11 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   'master-script': {
     title: 'A script runs for 2 s on the master',
-    acceptedDifference:
-      'The master [replies `BUSY` early](failure-modes.md#busy-servers), so that it is not taken for hung. A failover would lose writes.',
+    acceptedDifference: {
+      pattern: /^`BUSY`$/,
+      reason:
+        'The master [replies `BUSY` early](failure-modes.md#busy-servers), so that it is not taken for hung. A failover would lose writes.',
+    },
     run(traffic) {
       traffic.limitCpu([traffic.master], 200);
       // After a failover, a client that follows the master would send the script again, and cause the next failover.
