@@ -96,7 +96,9 @@ async function throughput(rehearsal: Rehearsal, load: readonly string[]): Promis
       timeout: BENCHMARK_TIMEOUT_MS,
     });
     const [setsPerSecond, getsPerSecond] = [...stdout.matchAll(/^"[SG]ET","(\d+)/gm)].map(([, rate]) => Number(rate));
-    return { setsPerSecond, getsPerSecond };
+    // The columns are the test, its rate, and the mean, minimum, p50, p95, p99 and maximum latency.
+    const [setP99Ms, getP99Ms] = [...stdout.matchAll(/^"[SG]ET".*"([\d.]+)","[\d.]+"$/gm)].map(([, ms]) => Number(ms));
+    return { setsPerSecond, getsPerSecond, setP99Ms, getP99Ms };
   } catch (error) {
     // redis-benchmark exits at the first error reply or closed connection.
     return { error: (error as { stderr?: string }).stderr?.trim() || 'redis-benchmark is missing, or timed out' };

@@ -22,6 +22,9 @@ export interface TrialFigures {
   readonly lost?: number;
   readonly setsPerSecond?: number;
   readonly getsPerSecond?: number;
+  /** The 99th percentile of the latency. */
+  readonly setP99Ms?: number;
+  readonly getP99Ms?: number;
   readonly millicores?: number;
   readonly agentMillicores?: number;
   /** The anonymous memory, which excludes the programs' files. */

@@ -14,6 +14,8 @@ const SUMMARY_COLUMNS = { 'plain default': 'Plain Sentinel', default: '`default`
 const COSTS: readonly { title: string; part: string; field: Field; digits?: number; isDetail?: boolean }[] = [
   { title: '`SET` per second', part: 'throughput', field: 'setsPerSecond' },
   { title: '`GET` per second', part: 'throughput', field: 'getsPerSecond' },
+  { title: '`SET` p99, ms', part: 'throughput', field: 'setP99Ms', digits: 1, isDetail: true },
+  { title: '`GET` p99, ms', part: 'throughput', field: 'getP99Ms', digits: 1, isDetail: true },
   { title: 'Idle CPU, millicores', part: 'idle', field: 'millicores' },
   { title: "The agents' share, millicores", part: 'idle', field: 'agentMillicores', digits: 1, isDetail: true },
   { title: 'Private memory, MiB', part: 'idle', field: 'privateMiB' },

@@ -97,8 +97,8 @@ export class WorkloadRunner {
     probe.stop();
     traffic.close();
     // A restart changes the backoff, and a heavy workload leaves replication and AOF rewrites behind.
-    if (result.restarts > 0 || result.masterChanges > 0 || result.error || workload.isHeavy)
-      await this.stop(result, workload);
+    const isDisturbed = result.restarts > 0 || result.masterChanges > 0 || result.error;
+    if (isDisturbed || workload.isHeavy || workload.causesRepair) await this.stop(result, workload);
     return result;
   }
 

@@ -21,6 +21,8 @@ export interface Workload {
   readonly missing?: string;
   /** Whether the workload needs the machine's CPUs, so that the systems must take turns. @default false */
   readonly isHeavy?: true;
+  /** Whether the agents repair a replica a minute later, so that the next trial needs a new topology. @default false */
+  readonly causesRepair?: true;
   /** Whether the workload itself restarts containers. Otherwise, the logs of a trial with a restart are kept. @default false */
   readonly restartsServers?: true;
   /** The one way in which `default` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
@@ -54,6 +56,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   'rejected-command': {
     title: 'Every 2 s, a `BITFIELD` that replicas skip, and a `RENAME` of its key',
+    causesRepair: true,
     run: (traffic) =>
       traffic.repeat(8000, 2000, async (round) => {
         await traffic.send('BITFIELD', `counter:${round}`, 'OVERFLOW', 'FAIL', 'INCRBY', 'u2', 0, 9);
@@ -63,6 +66,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   'full-filter': {
     title: 'Every 2 s, a `BF.ADD` fails on a full `NONSCALING` Bloom filter',
     keys: { modules: [BLOOM_MODULE] },
+    causesRepair: true,
     missing: BLOOM_MODULE ? undefined : 'the path of redisbloom.so in the variable REDIS_BLOOM',
     async prepare(traffic) {
       await traffic.send('BF.RESERVE', 'filter', 0.0001, 1, 'NONSCALING');
