@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-45fc9c63
-      ConfigMap/application-agent-1d74019f
-      ConfigMap/application-agent-fbe27db9
+      ConfigMap/application-agent-f95414da
+      ConfigMap/application-agent-2d7fdb32
+      ConfigMap/application-agent-26cf0145
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-45fc9c63
+                  name: application-agent-f95414da
               - configMap:
-                  name: application-agent-1d74019f
+                  name: application-agent-2d7fdb32
               - configMap:
-                  name: application-agent-fbe27db9
+                  name: application-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288

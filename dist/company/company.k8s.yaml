@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-45fc9c63
-      ConfigMap/company-agent-1d74019f
-      ConfigMap/company-agent-fbe27db9
+      ConfigMap/company-agent-f95414da
+      ConfigMap/company-agent-2d7fdb32
+      ConfigMap/company-agent-26cf0145
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-3b4d3707
       ConfigMap/company-verify-ae3b8d60
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-f1e5498c
+      Job.batch/company-verify-6c220907
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-45fc9c63
+                  name: company-agent-f95414da
               - configMap:
-                  name: company-agent-1d74019f
+                  name: company-agent-2d7fdb32
               - configMap:
-                  name: company-agent-fbe27db9
+                  name: company-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-f1e5498c
+  name: company-verify-6c220907
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-61386c8d
+        redis-sentinel.cdk8s.io/verifies: company-74ff2278
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

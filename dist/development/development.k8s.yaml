@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-45fc9c63
-      ConfigMap/development-agent-1d74019f
-      ConfigMap/development-agent-fbe27db9
+      ConfigMap/development-agent-f95414da
+      ConfigMap/development-agent-2d7fdb32
+      ConfigMap/development-agent-26cf0145
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-3b4d3707
       ConfigMap/development-verify-ae3b8d60
-      Job.batch/development-verify-d4f9cdc3
+      Job.batch/development-verify-666d64cf
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-45fc9c63
+                  name: development-agent-f95414da
               - configMap:
-                  name: development-agent-1d74019f
+                  name: development-agent-2d7fdb32
               - configMap:
-                  name: development-agent-fbe27db9
+                  name: development-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-d4f9cdc3
+  name: development-verify-666d64cf
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-3e11ec89
+        redis-sentinel.cdk8s.io/verifies: development-2d916a2a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-45fc9c63
-      ConfigMap/observed-agent-1d74019f
-      ConfigMap/observed-agent-fbe27db9
+      ConfigMap/observed-agent-f95414da
+      ConfigMap/observed-agent-2d7fdb32
+      ConfigMap/observed-agent-26cf0145
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-3b4d3707
       ConfigMap/observed-verify-ae3b8d60
-      Job.batch/observed-verify-facd6c2d
+      Job.batch/observed-verify-0bca1ea0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-45fc9c63
+                  name: observed-agent-f95414da
               - configMap:
-                  name: observed-agent-1d74019f
+                  name: observed-agent-2d7fdb32
               - configMap:
-                  name: observed-agent-fbe27db9
+                  name: observed-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-facd6c2d
+  name: observed-verify-0bca1ea0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-64364845 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-97a3fcc2 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-45fc9c63
-      ConfigMap/production-agent-1d74019f
-      ConfigMap/production-agent-fbe27db9
+      ConfigMap/production-agent-f95414da
+      ConfigMap/production-agent-2d7fdb32
+      ConfigMap/production-agent-26cf0145
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-3b4d3707
       ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-9ad2e6a5
+      Job.batch/production-verify-5be0d5eb
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-45fc9c63
+                  name: production-agent-f95414da
               - configMap:
-                  name: production-agent-1d74019f
+                  name: production-agent-2d7fdb32
               - configMap:
-                  name: production-agent-fbe27db9
+                  name: production-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-9ad2e6a5
+  name: production-verify-5be0d5eb
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-f61e2c9b
+        redis-sentinel.cdk8s.io/verifies: production-df1b03ec
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

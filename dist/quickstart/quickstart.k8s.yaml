@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-45fc9c63
-      ConfigMap/quickstart-agent-1d74019f
-      ConfigMap/quickstart-agent-fbe27db9
+      ConfigMap/quickstart-agent-f95414da
+      ConfigMap/quickstart-agent-2d7fdb32
+      ConfigMap/quickstart-agent-26cf0145
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-3b4d3707
       ConfigMap/quickstart-verify-ae3b8d60
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-d582b855
+      Job.batch/quickstart-verify-c38c3103
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-45fc9c63
+                  name: quickstart-agent-f95414da
               - configMap:
-                  name: quickstart-agent-1d74019f
+                  name: quickstart-agent-2d7fdb32
               - configMap:
-                  name: quickstart-agent-fbe27db9
+                  name: quickstart-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-d582b855
+  name: quickstart-verify-c38c3103
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-d61f3c77
+        redis-sentinel.cdk8s.io/verifies: quickstart-7c45d2f5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

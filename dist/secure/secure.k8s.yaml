@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-45fc9c63
-      ConfigMap/secure-agent-1d74019f
-      ConfigMap/secure-agent-fbe27db9
+      ConfigMap/secure-agent-f95414da
+      ConfigMap/secure-agent-2d7fdb32
+      ConfigMap/secure-agent-26cf0145
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-3b4d3707
       ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-84d6887b
+      Job.batch/secure-verify-96a252a2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-45fc9c63
+                  name: secure-agent-f95414da
               - configMap:
-                  name: secure-agent-1d74019f
+                  name: secure-agent-2d7fdb32
               - configMap:
-                  name: secure-agent-fbe27db9
+                  name: secure-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-84d6887b
+  name: secure-verify-96a252a2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-afa6a162
+        redis-sentinel.cdk8s.io/verifies: secure-f8200a16
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-45fc9c63
-      ConfigMap/shard-a-agent-1d74019f
-      ConfigMap/shard-a-agent-fbe27db9
+      ConfigMap/shard-a-agent-f95414da
+      ConfigMap/shard-a-agent-2d7fdb32
+      ConfigMap/shard-a-agent-26cf0145
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-45fc9c63
+                  name: shard-a-agent-f95414da
               - configMap:
-                  name: shard-a-agent-1d74019f
+                  name: shard-a-agent-2d7fdb32
               - configMap:
-                  name: shard-a-agent-fbe27db9
+                  name: shard-a-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-45fc9c63
-      ConfigMap/shard-b-agent-1d74019f
-      ConfigMap/shard-b-agent-fbe27db9
+      ConfigMap/shard-b-agent-f95414da
+      ConfigMap/shard-b-agent-2d7fdb32
+      ConfigMap/shard-b-agent-26cf0145
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-45fc9c63
+                  name: shard-b-agent-f95414da
               - configMap:
-                  name: shard-b-agent-1d74019f
+                  name: shard-b-agent-2d7fdb32
               - configMap:
-                  name: shard-b-agent-fbe27db9
+                  name: shard-b-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-45fc9c63
-      ConfigMap/shard-c-agent-1d74019f
-      ConfigMap/shard-c-agent-fbe27db9
+      ConfigMap/shard-c-agent-f95414da
+      ConfigMap/shard-c-agent-2d7fdb32
+      ConfigMap/shard-c-agent-26cf0145
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-45fc9c63
+                  name: shard-c-agent-f95414da
               - configMap:
-                  name: shard-c-agent-1d74019f
+                  name: shard-c-agent-2d7fdb32
               - configMap:
-                  name: shard-c-agent-fbe27db9
+                  name: shard-c-agent-26cf0145
         - name: auth
           secret:
             defaultMode: 288

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCodeOf } from './volume.js';
 
-/** How often the owner reads the file, in milliseconds. The read comes from the page cache. */
-const OWNER_POLL_MS = 2000;
-/** A claim succeeds if it has stood for this many polls. That leaves a running owner three chances to reject it. */
-const CLAIM_POLLS = 3.5;
+/** How often the owner reads the file, in milliseconds. Each read costs an idle agent about 1 ms of CPU time. */
+const OWNER_POLL_MS = 5000;
+/** A claim succeeds if it has stood for this many polls. That leaves a running owner two chances to reject it. */
+const CLAIM_POLLS = 2.5;
 /** How long another owner counts as running after its last write. It writes about once per poll. */
 const CONFLICT_POLLS = 10;
 /** The time in which a pod that has just created or truncated the file has written its name, in milliseconds. */

@@ -31,9 +31,13 @@ interface ReplicaReading extends MemoryReading {
   readonly at: number;
 }
 
+function readLowering(runDir: string): Lowering | undefined {
+  return JSON.parse(readText(join(runDir, LOWERING_FILE)) ?? 'null') ?? undefined;
+}
+
 /** Returns the normal `maxmemory` of a server process in bytes, if the agent has lowered it. */
 export function maxmemoryBeforeLowering(runDir: string, run: string | undefined): number | undefined {
-  const lowering = JSON.parse(readText(join(runDir, LOWERING_FILE)) ?? 'null') as Lowering | null;
+  const lowering = readLowering(runDir);
   return lowering?.run === run ? lowering?.configured : undefined;
 }
 
@@ -48,12 +52,15 @@ export class FragmentationGuard {
   private isScheduled = false;
   /** The last server process that was checked. An earlier agent may have lowered `maxmemory` before a demotion. */
   private checkedRun?: string;
+  private lowering?: Lowering;
 
-  constructor(private readonly context: TaskContext) {}
+  constructor(private readonly context: TaskContext) {
+    this.lowering = readLowering(context.settings.runDir);
+  }
 
   /** The normal `maxmemory` in bytes, while the agent has lowered it. */
   get loweredFrom(): number | undefined {
-    return maxmemoryBeforeLowering(this.context.settings.runDir, this.run);
+    return this.lowering?.run === this.run ? this.lowering?.configured : undefined;
   }
 
   /** Starts the checks if they are needed. They have their own timer, because a pass of the agent's loop costs far more. */
@@ -128,12 +135,15 @@ export class FragmentationGuard {
     const path = join(settings.runDir, LOWERING_FILE);
     if (this.loweredFrom === undefined) {
       if (maxmemory === configured) return;
-      replaceFile(path, JSON.stringify({ run: this.run, configured } satisfies Lowering));
+      const lowering = { run: this.run, configured };
+      replaceFile(path, JSON.stringify(lowering));
+      this.lowering = lowering;
       log(event('maxmemory-lowered', { maxmemoryBytes: maxmemory }));
     }
     const isSet = await link.runAll([['CONFIG', 'SET', 'maxmemory', `${maxmemory}`]]);
     if (!isSet || maxmemory !== configured) return;
     remove(path);
+    this.lowering = undefined;
     log(event('maxmemory-restored', { maxmemoryBytes: maxmemory }));
   }
 }
