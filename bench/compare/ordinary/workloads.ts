@@ -245,6 +245,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   'client-pause': {
     title: 'An operator pauses writes for 2 s',
+    // A pause blocks a Sentinel's connection from its next hello message, so the result depends on that 2 s cycle.
+    prepare: () => sleep(2000 * Math.random()),
     run: ({ rehearsal, master }) => rehearsal.view.redis(master, 'CLIENT', 'PAUSE', '2000', 'WRITE'),
   },
   'replica-restart': {
