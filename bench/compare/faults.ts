@@ -80,16 +80,16 @@ export const FAULTS: Readonly<Record<string, ComparedFault>> = {
     title: 'Slow link, then restart',
     needs: 'network',
     valueBytes: LARGE_VALUE_BYTES,
-    async inject({ rehearsal, machines, master, untilReplaced }) {
+    async inject({ rehearsal, machines, master }) {
       const replicationRate = (rehearsal.servers.length - 1) * WRITES_PER_SECOND * LARGE_VALUE_BYTES;
       const restore = await machines().slowLink(machines().network.linksOf(master), {
         bytesPerSecond: replicationRate / 3,
       });
       await sleep(NETWORK_FAULT_MS);
       await rehearsal.deletePod(master);
-      await untilReplaced();
-      await restore();
+      // A StatefulSet recreates the pod at once. If no replica has caught up, the agents wait for it.
       rehearsal.start([master]);
+      await restore();
     },
   },
 };
