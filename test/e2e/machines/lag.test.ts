@@ -32,7 +32,8 @@ itOnMachines(
     expect(writer.lastError).toBe('none');
     await machines.replacePod(master);
     await restore();
-    expect(await expectOneFailover(trial)).toBe(0);
+    // Without flow control, no replica catches up in time, so the topology waits for the same master.
+    expect(profile === 'default' ? (await recovered(trial)).lost : await expectOneFailover(trial)).toBe(0);
   },
 );
 
