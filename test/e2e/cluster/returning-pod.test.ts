@@ -8,7 +8,7 @@ import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { root } from './support/environment.js';
-import { crash, nodeOf } from './support/faults.js';
+import { crash } from './support/faults.js';
 import { NodeAgents } from './support/node-agents.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -25,7 +25,7 @@ const COUNT_CURRENT = `local count = 0
   return count`;
 
 it('the only current copy is kept, reported and restorable if its pod returns after a recovery', async () => {
-  const objects = objectsOf('{ name: cache, memory: 256Mi, spread: required }') as unknown as KubeObject[];
+  const objects = objectsOf('{ name: cache, memory: 256Mi }') as unknown as KubeObject[];
   const deployment = await Deployment.create(RenderedTopology.from(objects, 'cache'), 'returning-pod');
   onTestFinished(() => deployment.delete());
   const { kubectl, client } = deployment;
@@ -43,28 +43,26 @@ it('the only current copy is kept, reported and restorable if its pod returns af
     await client.start();
     await deployment.healthy(60, RETURNING);
     const pods = await Promise.all([RETURNING, LOST, STALE].map((pod) => deployment.pod(pod)));
-    const [returningNode = '', ...otherNodes] = pods.map(nodeOf);
-    const uncordon = (...nodes: string[]) => kubectl.run(['uncordon', ...nodes]);
-    onTestFinished(async () => void (await uncordon(returningNode, ...otherNodes)));
     const agents = new NodeAgents();
 
     await redis(RETURNING, 'EVAL', SET_ALL, '0', 'stale');
     await sleep(MARK_WAIT_MS);
-    await kubectl.run(['cordon', returningNode, ...otherNodes]);
+    await kubectl.run(['delete', 'statefulset', 'cache', '--cascade=orphan']);
     await crash(deployment, agents, pods.slice(2));
     await redis(RETURNING, 'EVAL', SET_ALL, '0', 'current');
     await sleep(MARK_WAIT_MS);
     await crash(deployment, agents, pods.slice(0, 2));
     await kubectl.run(['delete', 'pvc', `data-${LOST}`], { timeout: 60_000 });
-    await kubectl.run(['delete', 'pod', LOST, '--ignore-not-found']);
-    await uncordon(...otherNodes);
+    const [servers] = deployment.manifest.ofKind('StatefulSet') as (KubeObject & { spec: object })[];
+    const withoutFirst = { ...servers, spec: { ...servers?.spec, replicas: 2, ordinals: { start: 1 } } };
+    await deployment.apply([withoutFirst as KubeObject]);
 
     const advice = /--use cache-2 --state \w+/;
     const follow = () => recover(...(advice.exec(recover())?.[0].split(' ') ?? ['--check']));
     await expect.poll(follow, SOON).toContain(`${STALE} was elected with 1000 keys`);
     await expect.poll(() => redis(STALE, 'SET', 'since', 'recovery').catch(String), SOON).toBe('OK\n');
 
-    await uncordon(returningNode);
+    await deployment.apply();
     await deployment.healthy(180, STALE);
     expect(await redis(RETURNING, 'MGET', 'since', 'key:1')).toBe('recovery\nstale\n');
     const copy = /replaced-in-epoch-\d+/;
