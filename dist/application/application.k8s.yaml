@@ -476,8 +476,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-f95414da
-      ConfigMap/application-agent-2d7fdb32
+      ConfigMap/application-agent-3a8c60b6
+      ConfigMap/application-agent-7c86f297
       ConfigMap/application-agent-26cf0145
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -851,9 +851,9 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-f95414da
+                  name: application-agent-3a8c60b6
               - configMap:
-                  name: application-agent-2d7fdb32
+                  name: application-agent-7c86f297
               - configMap:
                   name: application-agent-26cf0145
         - name: auth

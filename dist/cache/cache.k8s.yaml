@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-f95414da
-      ConfigMap/cache-agent-2d7fdb32
+      ConfigMap/cache-agent-3a8c60b6
+      ConfigMap/cache-agent-7c86f297
       ConfigMap/cache-agent-26cf0145
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-3b4d3707
       ConfigMap/cache-verify-ae3b8d60
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-dea6a875
+      Job.batch/cache-verify-0cafc75b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,9 +991,9 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-f95414da
+                  name: cache-agent-3a8c60b6
               - configMap:
-                  name: cache-agent-2d7fdb32
+                  name: cache-agent-7c86f297
               - configMap:
                   name: cache-agent-26cf0145
         - name: auth
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-dea6a875
+  name: cache-verify-0cafc75b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-dfc46ce0
+        redis-sentinel.cdk8s.io/verifies: cache-b8b64402
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-f95414da
-      ConfigMap/production-agent-2d7fdb32
+      ConfigMap/production-agent-3a8c60b6
+      ConfigMap/production-agent-7c86f297
       ConfigMap/production-agent-26cf0145
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-3b4d3707
       ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-5be0d5eb
+      Job.batch/production-verify-b3dadafd
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,9 +888,9 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-f95414da
+                  name: production-agent-3a8c60b6
               - configMap:
-                  name: production-agent-2d7fdb32
+                  name: production-agent-7c86f297
               - configMap:
                   name: production-agent-26cf0145
         - name: auth
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-5be0d5eb
+  name: production-verify-b3dadafd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-df1b03ec
+        redis-sentinel.cdk8s.io/verifies: production-063d2312
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-f95414da
+  name: quickstart-agent-3a8c60b6
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program e7c1380d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program be3a15d6, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1103,7 +1103,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-2d7fdb32
+  name: quickstart-agent-7c86f297
 data:
   agent.cjs.part2: |2
      Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let S=u.every(k=>k.askedAt>=i||Z(k,s,qh));if(c.
@@ -1128,24 +1128,24 @@ data:
     o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function RA(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)
     return!0;let i=Math.max(r,Xh(t,e,n));return n-s>=mA*i/1e3}function Xh({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function zh(t,e){
     if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,..._(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;
-    return n.length>=Math.max(P(r.length),Math.min(s,r.length-1))}var EA=5e3,AA=3e3,MA=2e3,OA=1e3;function Qh(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:D(t,n.master,1.2*bt);if(a&&PA(a,n))return m({reason:"server-ex\
-    ited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return m({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the ma\
-    ster's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&TA(t))?OA:0,p={own:20,servers:20,reconnect:10};return m({reason:"phase-changed",
-    preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?kA(t,n):Di;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    return n.length>=Math.max(P(r.length),Math.min(s,r.length-1))}var EA=5e3,AA=3e3,MA=2e3,OA=1e3;function Qh(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:D(t,n.master,1.2*bt);if(a&&PA(a,n,i))return m({reason:"server-\
+    exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return m({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
+    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&TA(t))?OA:0,p={own:20,servers:20,reconnect:10};return m({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?kA(t,n):Di;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
     return d?Di:m({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(zh(
     t,r))return m(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+AA:void 0;return xA(t,n,{...c,afterMs:l},s)}function xA(t,e,n,r){
     let{plan:s,now:o}=t,i=E(t),a=i!==void 0&&Xt(i)&&!r;if(!(!a&&n.reason==="master-down"||T(t.sentinels.get(s.nearest),o-j)?.subjectivelyDown))return Di;let c={sentinels:100,
     servers:500};if(a&&_e(t.servers.get(F(t,e.master)??""))||!Fi(t,e.epoch)){let{answered:u}=L(t,o-j),f=u<P(s.sentinels.length)?In(t,u):"Waiting for the Sentinels t\
     o agree";return m(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return m(n,"a quorum of the Sentinels considers the master down",c)}function PA(t,{
-    epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}var Di=m(
-    void 0,"the master is up");function Fi({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=T(o,n-j);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=
-    e.quorum}function ji(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||Fi(t,s)?!1:[...t.sentinels.values()].flatMap(i=>T(i,n)??[]).some(i=>i.master===r&&i.met&&
-    !i.subjectivelyDown)}function kA(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=T(s,r-j);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=xr(
-    t,o.master)===void 0?0:EA,d={reason:IA(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(d,`a Sentinel rep\
-    orts ${o.master} as master`,{sentinels:200})}return Di}function IA(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(ee(t).some(d=>d.term.epoch>e.epoch&&
-    d.term.master!==n.ordinal))return!0;let o=r-j,i=I(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(xr(t,d)??n.ordinal)!==n.ordinal&&!i.some(
-    ({address:l,online:u,lagMs:p})=>l===d&&u&&p<=MA);return[...s.values()].flatMap(d=>T(d,o)??[]).some(a)}function TA(t){let e=E(t);return e?.role!=="replica"?!1:Ue(
-    t).every(n=>{let r=I(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var _A=1e4,Jh=750,NA={own:250,servers:250},CA=128,ds={samples:[],replicas:[]};function Zh(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=E(t);if(!a||a.role!==
+    epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
+    var Di=m(void 0,"the master is up");function Fi({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=T(o,n-j);i?.subjectivelyDown&&i.epoch>=r&&s++}
+    return s>=e.quorum}function ji(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||Fi(t,s)?!1:[...t.sentinels.values()].flatMap(i=>T(i,n)??[]).some(i=>i.master===
+    r&&i.met&&!i.subjectivelyDown)}function kA(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=T(s,r-j);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=xr(t,o.master)===void 0?0:EA,d={reason:IA(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(d,`a Sen\
+    tinel reports ${o.master} as master`,{sentinels:200})}return Di}function IA(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(ee(t).some(d=>d.term.epoch>
+    e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-j,i=I(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(xr(t,d)??n.ordinal)!==n.ordinal&&
+    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=MA);return[...s.values()].flatMap(d=>T(d,o)??[]).some(a)}function TA(t){let e=E(t);return e?.role!=="replic\
+    a"?!1:Ue(t).every(n=>{let r=I(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var _A=1e4,Jh=750,NA={own:250,servers:250},CA=128,ds={samples:[],replicas:[]};function Zh(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=E(t);if(!a||a.role!==
     "master"&&a.replicas.length===0)return m(ds,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:ds,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
     ds?xe(t)-cs(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],h=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let S=l.replicas.find(
     R=>R.ordinal===A);A!==r.ordinal&&h.push(LA(t,a,A,f,S))}h.sort((A,S)=>S.offset-A.offset);let y={replicationId:d,replicas:h,samples:DA(f,h.at(-1)?.offset??c)},v=o&&

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-f95414da
-      ConfigMap/secure-agent-2d7fdb32
+      ConfigMap/secure-agent-3a8c60b6
+      ConfigMap/secure-agent-7c86f297
       ConfigMap/secure-agent-26cf0145
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-3b4d3707
       ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-96a252a2
+      Job.batch/secure-verify-c8dd131e
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,9 +1010,9 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-f95414da
+                  name: secure-agent-3a8c60b6
               - configMap:
-                  name: secure-agent-2d7fdb32
+                  name: secure-agent-7c86f297
               - configMap:
                   name: secure-agent-26cf0145
         - name: auth
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-96a252a2
+  name: secure-verify-c8dd131e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-f8200a16
+        redis-sentinel.cdk8s.io/verifies: secure-faaf3184
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -474,8 +474,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-f95414da
-      ConfigMap/shard-a-agent-2d7fdb32
+      ConfigMap/shard-a-agent-3a8c60b6
+      ConfigMap/shard-a-agent-7c86f297
       ConfigMap/shard-a-agent-26cf0145
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -848,9 +848,9 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-f95414da
+                  name: shard-a-agent-3a8c60b6
               - configMap:
-                  name: shard-a-agent-2d7fdb32
+                  name: shard-a-agent-7c86f297
               - configMap:
                   name: shard-a-agent-26cf0145
         - name: auth
@@ -1484,8 +1484,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-f95414da
-      ConfigMap/shard-b-agent-2d7fdb32
+      ConfigMap/shard-b-agent-3a8c60b6
+      ConfigMap/shard-b-agent-7c86f297
       ConfigMap/shard-b-agent-26cf0145
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -1858,9 +1858,9 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-f95414da
+                  name: shard-b-agent-3a8c60b6
               - configMap:
-                  name: shard-b-agent-2d7fdb32
+                  name: shard-b-agent-7c86f297
               - configMap:
                   name: shard-b-agent-26cf0145
         - name: auth
@@ -2494,8 +2494,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-f95414da
-      ConfigMap/shard-c-agent-2d7fdb32
+      ConfigMap/shard-c-agent-3a8c60b6
+      ConfigMap/shard-c-agent-7c86f297
       ConfigMap/shard-c-agent-26cf0145
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -2868,9 +2868,9 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-f95414da
+                  name: shard-c-agent-3a8c60b6
               - configMap:
-                  name: shard-c-agent-2d7fdb32
+                  name: shard-c-agent-7c86f297
               - configMap:
                   name: shard-c-agent-26cf0145
         - name: auth

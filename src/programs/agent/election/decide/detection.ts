@@ -81,7 +81,7 @@ export function detectFailure(
   const { plan } = observed;
   const isOwn = term.master === member.ordinal;
   const master = isOwn ? own : recentReport(observed, term.master, 1.2 * HEARTBEAT_MS);
-  if (master && hasLeftTerm(master, term)) {
+  if (master && hasLeftTerm(master, term, isOwn)) {
     return idle({ reason: 'server-exited', isOwn }, "the master's process has exited");
   }
   // A volume that was restored from a snapshot may have forgotten the term. The delay lets a late report be replaced.
@@ -134,11 +134,14 @@ function askSentinels(
   return idle(trigger, 'a quorum of the Sentinels considers the master down', needs);
 }
 
-/** Whether a report shows that the master of `term` has exited. A report from before the term began shows nothing. */
-function hasLeftTerm(master: AgentReport, { epoch }: Term): boolean {
+/**
+ * Whether a report shows that the master of `term` has exited. A peer's report from before the term began shows nothing.
+ * The agent's own report is never late: if it lacks the term, the volume was restored and has forgotten it.
+ */
+function hasLeftTerm(master: AgentReport, { epoch }: Term, isOwn: boolean): boolean {
   if (master.server === 'recovering') return true;
   // A ballot without a coordinator comes from a replaced record, which may have forgotten the term.
-  const hasBegun = master.term.epoch === epoch || master.ballot.coordinator === NO_COORDINATOR;
+  const hasBegun = isOwn || master.term.epoch === epoch || master.ballot.coordinator === NO_COORDINATOR;
   return master.ballot.epoch === epoch && hasBegun && !master.isLeading && !master.isPreparing;
 }
 
