@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-3a8c60b6
-      ConfigMap/application-agent-7c86f297
-      ConfigMap/application-agent-26cf0145
+      ConfigMap/application-agent-1dde32d8
+      ConfigMap/application-agent-35fbdd75
+      ConfigMap/application-agent-d52feec7
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-3a8c60b6
+                  name: application-agent-1dde32d8
               - configMap:
-                  name: application-agent-7c86f297
+                  name: application-agent-35fbdd75
               - configMap:
-                  name: application-agent-26cf0145
+                  name: application-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288

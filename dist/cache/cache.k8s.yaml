@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-3a8c60b6
-      ConfigMap/cache-agent-7c86f297
-      ConfigMap/cache-agent-26cf0145
+      ConfigMap/cache-agent-1dde32d8
+      ConfigMap/cache-agent-35fbdd75
+      ConfigMap/cache-agent-d52feec7
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-3b4d3707
       ConfigMap/cache-verify-ae3b8d60
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-0cafc75b
+      Job.batch/cache-verify-9ab1d2d2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-3a8c60b6
+                  name: cache-agent-1dde32d8
               - configMap:
-                  name: cache-agent-7c86f297
+                  name: cache-agent-35fbdd75
               - configMap:
-                  name: cache-agent-26cf0145
+                  name: cache-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-0cafc75b
+  name: cache-verify-9ab1d2d2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-b8b64402
+        redis-sentinel.cdk8s.io/verifies: cache-cdb16925
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-3a8c60b6
-      ConfigMap/company-agent-7c86f297
-      ConfigMap/company-agent-26cf0145
+      ConfigMap/company-agent-1dde32d8
+      ConfigMap/company-agent-35fbdd75
+      ConfigMap/company-agent-d52feec7
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-3b4d3707
       ConfigMap/company-verify-ae3b8d60
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-df680050
+      Job.batch/company-verify-4e164891
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-3a8c60b6
+                  name: company-agent-1dde32d8
               - configMap:
-                  name: company-agent-7c86f297
+                  name: company-agent-35fbdd75
               - configMap:
-                  name: company-agent-26cf0145
+                  name: company-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-df680050
+  name: company-verify-4e164891
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-aea1bcd5
+        redis-sentinel.cdk8s.io/verifies: company-e504245b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

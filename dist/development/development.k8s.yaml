@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-3a8c60b6
-      ConfigMap/development-agent-7c86f297
-      ConfigMap/development-agent-26cf0145
+      ConfigMap/development-agent-1dde32d8
+      ConfigMap/development-agent-35fbdd75
+      ConfigMap/development-agent-d52feec7
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-3b4d3707
       ConfigMap/development-verify-ae3b8d60
-      Job.batch/development-verify-88cc9657
+      Job.batch/development-verify-2029b3a4
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-3a8c60b6
+                  name: development-agent-1dde32d8
               - configMap:
-                  name: development-agent-7c86f297
+                  name: development-agent-35fbdd75
               - configMap:
-                  name: development-agent-26cf0145
+                  name: development-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-88cc9657
+  name: development-verify-2029b3a4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-986136e3
+        redis-sentinel.cdk8s.io/verifies: development-17ad6281
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

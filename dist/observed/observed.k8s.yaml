@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-3a8c60b6
-      ConfigMap/observed-agent-7c86f297
-      ConfigMap/observed-agent-26cf0145
+      ConfigMap/observed-agent-1dde32d8
+      ConfigMap/observed-agent-35fbdd75
+      ConfigMap/observed-agent-d52feec7
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-3b4d3707
       ConfigMap/observed-verify-ae3b8d60
-      Job.batch/observed-verify-7c65eec6
+      Job.batch/observed-verify-acb21c47
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-3a8c60b6
+                  name: observed-agent-1dde32d8
               - configMap:
-                  name: observed-agent-7c86f297
+                  name: observed-agent-35fbdd75
               - configMap:
-                  name: observed-agent-26cf0145
+                  name: observed-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-7c65eec6
+  name: observed-verify-acb21c47
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-aa06cb57 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-3ac96530 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

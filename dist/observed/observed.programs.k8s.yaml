@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-3a8c60b6
+  name: observed-agent-1dde32d8
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program be3a15d6, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 3b2752af, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -446,10 +446,10 @@ data:
     s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
     get("repl-id")}}function Wb(t){let e=new Map;try{Wp(t,n=>Up(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function Bp(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.
     exec(t);if(!e)return;let n=/^valkey/i.test(e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),
-    name:r}}var Ub=80;function Bb({engine:t,major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:
-    10}function Hp(t,e,n){if(Hb(e,n))return;let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go \
-    back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function Hb({magic:t,version:e},n){return t==="REDIS"?e<=Bb(n):n.engine===
-    "redis"||n.major<9?!1:n.major>9||e<=Ub}var oe="dump.rdb",Vb=255,qb=9;async function le(t){let[e,n]=[(0,un.join)(t,"redis",ce),(0,un.join)(t,"redis",oe)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
+    name:r}}var Ub=80;function Bb({engine:t,major:e,minor:n}){return t==="valkey"?11:e>8||e===8&&n>8?Number.POSITIVE_INFINITY:e===8&&n===8?14:e===8&&n>=6?13:e===8||
+    n>=4?12:n>=2?11:10}function Hp(t,e,n){if(Hb(e,n))return;let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} \
+    cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function Hb({magic:t,version:e},n){return t==="REDIS"?
+    e<=Bb(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=Ub}var oe="dump.rdb",Vb=255,qb=9;async function le(t){let[e,n]=[(0,un.join)(t,"redis",ce),(0,un.join)(t,"redis",oe)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&w.existsSync(dn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Xe({format:t,
     path:e},n,r){if(t==="snapshot"){let d={...vp,offset:jr(await qe(e,0,ln))?.offset??0};return{base:e,increments:[],position:d,...await Vp(e,n)}}let s=await vt(e),
     o=s.base&&(0,un.join)(e,s.base),{files:i,...a}=await _p(e,s.increments,r);return s.fault?{base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,
@@ -1086,7 +1086,6 @@ data:
     void 0&&t.latencyMs>=Yo}function ae({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function rr(t,e){let n=[e,..._(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
     plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<P(r)}var fA=2e3,qh=150;function Dc({realNow:t,wallClockOffset:e=0}){return Ln(t+e)}function Gh(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=P(r.sentinels.
     length),c=L(t,i),l=S=>({...m(S,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&_s(t,i))return m({...e,outcome:"failed"},"a Sentinel is\
-     performing the failover");if(s-i>=fA)return m({...e,outcome:"failed"},In(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Dc(t))return m({...e,outcome:"failed"},"a\
 immutable: true
 ---
 apiVersion: v1
@@ -1103,9 +1102,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-7c86f297
+  name: observed-agent-35fbdd75
 data:
   agent.cjs.part2: |2
+     performing the failover");if(s-i>=fA)return m({...e,outcome:"failed"},In(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Dc(t))return m({...e,outcome:"failed"},"a\
      Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let S=u.every(k=>k.askedAt>=i||Z(k,s,qh));if(c.
     answered<d||!(r.strict||S))return l(e);let R={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(R),orders:[{do:"ask-votes",epoch:R.epoch,number:R.
     number}]}}let p=S=>S.vote?.order===a&&(r.strict||T(S,i)),f=u.filter(p).flatMap(({vote:S})=>S??[]),h=f.filter(({leader:S,epoch:R})=>S===o&&R===e.epoch).length;if(h>=
@@ -2155,7 +2155,6 @@ data:
     let n=(0,Nv.join)(t.runDir,"promote");G(n,""),await Vv(t,e).finally(()=>q(n))}async function Vv(t,e){let n=performance.now()+Cv;for(;!e(await je(t));){if(performance.
     now()>n)throw Se("the agent has not accepted the request. See its log.");await(0,Ul.setTimeout)(Ms)}}async function Gv(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ia(t,await Mv(t,Number(
     r??0)),s),"prepare-count":()=>Pv(t,{...s,copy:r}),"end-count":()=>cv(t.dataDir),choose:()=>Lv(t,`${r}`,s),restore:()=>Dv(t,{...s,copy:`${r}`}),withdraw:()=>Wv(t),
-    result:()=>Uv(t,Number(r),e.includes("--chosen")),"end-import":()=>Bv(t,e.includes("--incomplete")),admit:()=>Bl(t),delete:()=>ik(t,`${r}`)};if(!Object.hasOwn(o,
 immutable: true
 ---
 apiVersion: v1
@@ -2172,9 +2171,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-26cf0145
+  name: observed-agent-d52feec7
 data:
   agent.cjs.part3: |
+    result:()=>Uv(t,Number(r),e.includes("--chosen")),"end-import":()=>Bv(t,e.includes("--incomplete")),admit:()=>Bl(t),delete:()=>ik(t,`${r}`)};if(!Object.hasOwn(o,
     n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??{}}async function ik({dataDir:t},e){if(!(await Qn((0,qv.join)(
     t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Et(t,e)}var Kv=require("node:crypto"),Xv=require("node:path"),zv=require("node:timers/promises");async function Qv(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Kv.randomUUID)(),
     o=(0,Xv.join)(t.runDir,Fs);if(!js(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-3a8c60b6
-      ConfigMap/production-agent-7c86f297
-      ConfigMap/production-agent-26cf0145
+      ConfigMap/production-agent-1dde32d8
+      ConfigMap/production-agent-35fbdd75
+      ConfigMap/production-agent-d52feec7
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-3b4d3707
       ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-b3dadafd
+      Job.batch/production-verify-5a9338df
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-3a8c60b6
+                  name: production-agent-1dde32d8
               - configMap:
-                  name: production-agent-7c86f297
+                  name: production-agent-35fbdd75
               - configMap:
-                  name: production-agent-26cf0145
+                  name: production-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-b3dadafd
+  name: production-verify-5a9338df
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-063d2312
+        redis-sentinel.cdk8s.io/verifies: production-767bdc8e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

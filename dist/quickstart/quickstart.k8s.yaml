@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-3a8c60b6
-      ConfigMap/quickstart-agent-7c86f297
-      ConfigMap/quickstart-agent-26cf0145
+      ConfigMap/quickstart-agent-1dde32d8
+      ConfigMap/quickstart-agent-35fbdd75
+      ConfigMap/quickstart-agent-d52feec7
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-3b4d3707
       ConfigMap/quickstart-verify-ae3b8d60
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-4a3ba247
+      Job.batch/quickstart-verify-b805b222
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-3a8c60b6
+                  name: quickstart-agent-1dde32d8
               - configMap:
-                  name: quickstart-agent-7c86f297
+                  name: quickstart-agent-35fbdd75
               - configMap:
-                  name: quickstart-agent-26cf0145
+                  name: quickstart-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-4a3ba247
+  name: quickstart-verify-b805b222
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-c0376ab5
+        redis-sentinel.cdk8s.io/verifies: quickstart-8c29768a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

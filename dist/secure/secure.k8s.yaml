@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-3a8c60b6
-      ConfigMap/secure-agent-7c86f297
-      ConfigMap/secure-agent-26cf0145
+      ConfigMap/secure-agent-1dde32d8
+      ConfigMap/secure-agent-35fbdd75
+      ConfigMap/secure-agent-d52feec7
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-3b4d3707
       ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-c8dd131e
+      Job.batch/secure-verify-9e41fd17
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-3a8c60b6
+                  name: secure-agent-1dde32d8
               - configMap:
-                  name: secure-agent-7c86f297
+                  name: secure-agent-35fbdd75
               - configMap:
-                  name: secure-agent-26cf0145
+                  name: secure-agent-d52feec7
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-c8dd131e
+  name: secure-verify-9e41fd17
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-faaf3184
+        redis-sentinel.cdk8s.io/verifies: secure-5877f1bc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -74,15 +74,16 @@ const VALKEY_FORMAT = 80;
  * |---|---|---|
  * | Redis 7.0 | 10 | `rdb.h` of 7.0 |
  * | Redis 7.2, Valkey | 11 | `rdb.h` of 7.2, unchanged in Valkey |
- * | Redis 7.4, 8.0 | 12 | `rdb.h` of 7.4 |
+ * | Redis 7.4 to 8.4 | 12 | `rdb.h` of 7.4; format 13 first appeared in 8.6 (redis/redis#14819) |
  * | Redis 8.6 | 13 | observed with 8.6.3 |
- * | Redis 8.2, 8.4 | unknown (12 or 13) | assumed to read every format |
+ * | Redis 8.8 | 14 | observed with 8.8.0 |
  * | later versions | unknown | assumed to read every format |
  */
 function newestReadableVersion({ engine, major, minor }: EngineVersion): number {
   if (engine === 'valkey') return 11;
-  if (major === 8 && minor === 6) return 13;
-  if (major > 8 || (major === 8 && minor > 0)) return Number.POSITIVE_INFINITY;
+  if (major > 8 || (major === 8 && minor > 8)) return Number.POSITIVE_INFINITY;
+  if (major === 8 && minor === 8) return 14;
+  if (major === 8 && minor >= 6) return 13;
   if (major === 8 || minor >= 4) return 12;
   return minor >= 2 ? 11 : 10;
 }

@@ -43,6 +43,7 @@ describe.each([
   ['Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.3.0 bits=64', ['Redis 7.0.15']],
   ['Redis server v=7.2.4 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Valkey 8.1.1']],
   ['Redis server v=8.0.2 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Valkey 8.1.1']],
+  ['Redis server v=8.2.10 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Valkey 8.1.1']],
   ['Redis server v=8.6.3 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Redis 8.6.3', 'Valkey 8.1.1']],
   // Nothing is known yet about the formats of later versions.
   [
@@ -62,6 +63,13 @@ describe.each([
         new RegExp(`^base.rdb was written by ${writer} .* which ${version?.name} cannot read. Go back`),
       );
   });
+});
+
+it('reports that Redis 8.8 cannot read the format after its own', () => {
+  const version = parseEngineVersion('Redis server v=8.8.0 sha=0');
+  const why = (format: number) => version && whyUnreadable('base.rdb', { magic: 'REDIS', version: format }, version);
+  expect(why(14)).toBeUndefined();
+  expect(why(15)).toContain('which Redis 8.8.0 cannot read');
 });
 
 it('returns no version for an unknown engine', () => {
