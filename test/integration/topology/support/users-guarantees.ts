@@ -15,7 +15,7 @@ import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from './users-refused.js';
 
 const asShop = (password = SHOP) => ({ user: 'shop', password, keys: 'shop:' });
 
-/** Defines the test of the users' permissions for an engine. */
+/** Defines the tests of the users' permissions for an engine. */
 export function permissions(engine: Engine, skip = false): void {
   it.skipIf(skip)(
     'each user has only the permissions it needs, and failovers, switchovers and a drill still work',
@@ -42,7 +42,7 @@ export function permissions(engine: Engine, skip = false): void {
       const third = await rehearsal.healthy();
       expect(third).not.toBe(second);
       await acknowledged(rehearsal, writer, 50);
-      // Stop the agent too, so that Sentinel runs the failover with only the permissions of the `sentinel` user.
+      // The master's agent is stopped too, so the Sentinels detect the hang, and the other agents elect a master.
       rehearsal.signalAgent(third, 'SIGSTOP');
       rehearsal.killServer(third, 'SIGSTOP');
       const heir = await rehearsal.masterOtherThan(third);
@@ -58,10 +58,23 @@ export function permissions(engine: Engine, skip = false): void {
       expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
       const verified = await rehearsal.verify();
       expect(verified?.code, verified?.output).toBe(0);
-      expect(await refusedIn(rehearsal)).toEqual([]);
+      // A Sentinel starts its own failover if it notices the hang first. `strict` denies that (rule 1 of the protocol).
+      expect((await refusedIn(rehearsal)).filter((line) => line !== 'sentinel command slaveof')).toEqual([]);
     },
     150_000,
   );
+
+  it.skipIf(skip)("without agents, the `sentinel` user's permissions suffice for a failover", async () => {
+    const { rehearsal, master } = await startWithUsers({ engine });
+    await forget(rehearsal);
+    for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGSTOP');
+    rehearsal.killServer(master, 'SIGSTOP');
+    await rehearsal.masterOtherThan(master);
+    for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGCONT');
+    rehearsal.killServer(master, 'SIGCONT');
+    await rehearsal.healthy();
+    expect(await refusedIn(rehearsal)).toEqual([]);
+  });
 }
 
 /** Defines the test of password rotation with ACL users. */
