@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-1dde32d8
+      ConfigMap/application-agent-ac81cacc
       ConfigMap/application-agent-35fbdd75
-      ConfigMap/application-agent-d52feec7
+      ConfigMap/application-agent-422f8782
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-1dde32d8
+                  name: application-agent-ac81cacc
               - configMap:
                   name: application-agent-35fbdd75
               - configMap:
-                  name: application-agent-d52feec7
+                  name: application-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-1dde32d8
+  name: application-agent-ac81cacc
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 3b2752af, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 23cbd226, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2171,7 +2171,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-d52feec7
+  name: application-agent-422f8782
 data:
   agent.cjs.part3: |
     result:()=>Uv(t,Number(r),e.includes("--chosen")),"end-import":()=>Bv(t,e.includes("--incomplete")),admit:()=>Bl(t),delete:()=>ik(t,`${r}`)};if(!Object.hasOwn(o,
@@ -2257,18 +2257,18 @@ data:
     waiting:e.all()};let{observed:p,memory:f,decision:h}=c,{why:y,needs:v,waiting:b}=h??{},A=c.tasks.passwordRotations.map(R=>R.status.text).join("; ")||"no passwor\
     d",S={...lw(c,r),unmet:l};return{version:Ii,conditions:vn(S),isTestingSentinel:u,workload:S.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:R,lagMs:k})=>({ordinal:R,lagMs:Math.round(k)})),isSwitchingOver:f.
-    switchover.current!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:vs(f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.
-    tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.
-    status},passwords:c.tasks.passwordStates,settingChanges:S.settingChanges,needs:v,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
-    p.sentinels)},memory:f}}}}var Mk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function lw(t,e){let{observed:n,memory:r,
-    clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?Mk:void 0),{minReplicas:u}=n.plan;return{master:i?.
-    role==="master"?{replicasInSync:xk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Ok(n,r):void 0,workload:i&&o.workload?.
-    history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-
-    a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,
-    settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.
-    changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Ok(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:cs(t.plan),
-    isThrottled:n!==void 0,serversWithoutAgent:yy(t,e),failoverObstacle:Uc(t,e)}}function xk({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=cs(t)).
-    length}function fw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Pk=200,kk=tr+100;function mw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>_k(d,n.incarnation(),r),i=({request:d})=>Lk(d,n.switchover()),a=()=>({
+    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:vs(f),why:{...Object.fromEntries(
+    y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&
+    {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:S.settingChanges,needs:v,known:{...p,servers:Object.fromEntries(p.servers),
+    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Mk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function lw(t,e){
+    let{observed:n,memory:r,clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?Mk:void 0),{minReplicas:u}=n.
+    plan;return{master:i?.role==="master"?{replicasInSync:xk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Ok(n,r):void 0,
+    workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
+    ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
+    fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
+    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Ok(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
+    ({isLagging:r})=>r),limitMs:cs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:yy(t,e),failoverObstacle:Uc(t,e)}}function xk({plan:t},{replicas:e}){return e.
+    filter(({online:n,lagMs:r})=>n&&r<=cs(t)).length}function fw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Pk=200,kk=tr+100;function mw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>_k(d,n.incarnation(),r),i=({request:d})=>Lk(d,n.switchover()),a=()=>({
     status:200,body:Ch(n.status()),contentType:"application/json"});return jf({port:t,host:Dt(e),certificate:s,signedPost:{[Ut]:o,[Gy]:i},get:{[Ut]:o,"/livez":()=>Do(
     n.livez()),"/startedz":()=>Do(n.startedz()),"/readyz":d=>Ik(d,n),"/metrics":()=>n.refresh(Pk).then(()=>$f(n.metrics())),"/status":({query:d})=>d.has("refresh")?
     n.refresh(kk).then(a):a()}})}function Ik({query:t},e){let n=Ol.find(r=>r===t.get("of"));return n?Do(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Ol.

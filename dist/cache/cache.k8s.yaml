@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-1dde32d8
+      ConfigMap/cache-agent-ac81cacc
       ConfigMap/cache-agent-35fbdd75
-      ConfigMap/cache-agent-d52feec7
+      ConfigMap/cache-agent-422f8782
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
-      ConfigMap/cache-verify-3b4d3707
-      ConfigMap/cache-verify-ae3b8d60
+      ConfigMap/cache-verify-7c42efe0
+      ConfigMap/cache-verify-8eda5fb2
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-9ab1d2d2
+      Job.batch/cache-verify-76096961
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-1dde32d8
+                  name: cache-agent-ac81cacc
               - configMap:
                   name: cache-agent-35fbdd75
               - configMap:
-                  name: cache-agent-d52feec7
+                  name: cache-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-9ab1d2d2
+  name: cache-verify-76096961
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-cdb16925
+        redis-sentinel.cdk8s.io/verifies: cache-b6792fab
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1348,9 +1348,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-3b4d3707
+                  name: cache-verify-7c42efe0
               - configMap:
-                  name: cache-verify-ae3b8d60
+                  name: cache-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-1dde32d8
+      ConfigMap/company-agent-ac81cacc
       ConfigMap/company-agent-35fbdd75
-      ConfigMap/company-agent-d52feec7
+      ConfigMap/company-agent-422f8782
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
-      ConfigMap/company-verify-3b4d3707
-      ConfigMap/company-verify-ae3b8d60
+      ConfigMap/company-verify-7c42efe0
+      ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-4e164891
+      Job.batch/company-verify-08c64844
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-1dde32d8
+                  name: company-agent-ac81cacc
               - configMap:
                   name: company-agent-35fbdd75
               - configMap:
-                  name: company-agent-d52feec7
+                  name: company-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-4e164891
+  name: company-verify-08c64844
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-e504245b
+        redis-sentinel.cdk8s.io/verifies: company-6f67a31c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1418,9 +1418,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-3b4d3707
+                  name: company-verify-7c42efe0
               - configMap:
-                  name: company-verify-ae3b8d60
+                  name: company-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -13,10 +13,10 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-agent-1dde32d8
+  name: company-agent-ac81cacc
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 3b2752af, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 23cbd226, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2174,7 +2174,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-agent-d52feec7
+  name: company-agent-422f8782
 data:
   agent.cjs.part3: |
     result:()=>Uv(t,Number(r),e.includes("--chosen")),"end-import":()=>Bv(t,e.includes("--incomplete")),admit:()=>Bl(t),delete:()=>ik(t,`${r}`)};if(!Object.hasOwn(o,
@@ -2260,18 +2260,18 @@ data:
     waiting:e.all()};let{observed:p,memory:f,decision:h}=c,{why:y,needs:v,waiting:b}=h??{},A=c.tasks.passwordRotations.map(R=>R.status.text).join("; ")||"no passwor\
     d",S={...lw(c,r),unmet:l};return{version:Ii,conditions:vn(S),isTestingSentinel:u,workload:S.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:R,lagMs:k})=>({ordinal:R,lagMs:Math.round(k)})),isSwitchingOver:f.
-    switchover.current!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:vs(f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.
-    tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.
-    status},passwords:c.tasks.passwordStates,settingChanges:S.settingChanges,needs:v,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
-    p.sentinels)},memory:f}}}}var Mk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function lw(t,e){let{observed:n,memory:r,
-    clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?Mk:void 0),{minReplicas:u}=n.plan;return{master:i?.
-    role==="master"?{replicasInSync:xk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Ok(n,r):void 0,workload:i&&o.workload?.
-    history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-
-    a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,
-    settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.
-    changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Ok(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:cs(t.plan),
-    isThrottled:n!==void 0,serversWithoutAgent:yy(t,e),failoverObstacle:Uc(t,e)}}function xk({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=cs(t)).
-    length}function fw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Pk=200,kk=tr+100;function mw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>_k(d,n.incarnation(),r),i=({request:d})=>Lk(d,n.switchover()),a=()=>({
+    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:vs(f),why:{...Object.fromEntries(
+    y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&
+    {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:S.settingChanges,needs:v,known:{...p,servers:Object.fromEntries(p.servers),
+    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Mk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function lw(t,e){
+    let{observed:n,memory:r,clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?Mk:void 0),{minReplicas:u}=n.
+    plan;return{master:i?.role==="master"?{replicasInSync:xk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Ok(n,r):void 0,
+    workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
+    ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
+    fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
+    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Ok(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
+    ({isLagging:r})=>r),limitMs:cs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:yy(t,e),failoverObstacle:Uc(t,e)}}function xk({plan:t},{replicas:e}){return e.
+    filter(({online:n,lagMs:r})=>n&&r<=cs(t)).length}function fw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Pk=200,kk=tr+100;function mw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>_k(d,n.incarnation(),r),i=({request:d})=>Lk(d,n.switchover()),a=()=>({
     status:200,body:Ch(n.status()),contentType:"application/json"});return jf({port:t,host:Dt(e),certificate:s,signedPost:{[Ut]:o,[Gy]:i},get:{[Ut]:o,"/livez":()=>Do(
     n.livez()),"/startedz":()=>Do(n.startedz()),"/readyz":d=>Ik(d,n),"/metrics":()=>n.refresh(Pk).then(()=>$f(n.metrics())),"/status":({query:d})=>d.has("refresh")?
     n.refresh(kk).then(a):a()}})}function Ik({query:t},e){let n=Ol.find(r=>r===t.get("of"));return n?Do(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Ol.
@@ -2427,18 +2427,18 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-3b4d3707
+  name: company-verify-7c42efe0
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program eafa0303, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 8fa46530, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
-    "use strict";var Wl=Object.create;var bt=Object.defineProperty;var Vl=Object.getOwnPropertyDescriptor;var Gl=Object.getOwnPropertyNames;var Yl=Object.getPrototypeOf,zl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Kl=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},bs=(r,e,t,n)=>{
-    if(e&&typeof e=="object"||typeof e=="function")for(let s of Gl(e))!zl.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Vl(e,s))||n.enumerable});return r};var ks=(r,e,t)=>(t=r!=null?Wl(Yl(r)):{},bs(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Ql=r=>bs(bt({},"__esModule",{value:!0}),r);var Gs=g((Vp,uc)=>{uc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    "use strict";var Vl=Object.create;var bt=Object.defineProperty;var Gl=Object.getOwnPropertyDescriptor;var Yl=Object.getOwnPropertyNames;var zl=Object.getPrototypeOf,Kl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Ql=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},bs=(r,e,t,n)=>{
+    if(e&&typeof e=="object"||typeof e=="function")for(let s of Yl(e))!Kl.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Gl(e,s))||n.enumerable});return r};var ks=(r,e,t)=>(t=r!=null?Vl(zl(r)):{},bs(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Xl=r=>bs(bt({},"__esModule",{value:!0}),r);var Gs=g((Yp,fc)=>{fc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2667,10 +2667,10 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var De=g(U=>{"use strict";var fc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
-    U.hasFlag=U.exists=U.list=void 0;var pc=fc(Gs()),Et=pc.default;U.list=Object.keys(Et);var mr={};U.list.forEach(r=>{mr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function yc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=yc;function hc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!mr[r])throw new Error("Unknown command "+r);return!!mr[r][e]}U.hasFlag=hc;function mc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    keyStop:1,step:1}}});var De=g(U=>{"use strict";var pc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
+    U.hasFlag=U.exists=U.list=void 0;var yc=pc(Gs()),Et=yc.default;U.list=Object.keys(Et);var mr={};U.list.forEach(r=>{mr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function hc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=hc;function mc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!mr[r])throw new Error("Unknown command "+r);return!!mr[r][e]}U.hasFlag=mc;function gc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
     let n=Et[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let d=0;d<e.length&&s.subcommands;d++){
     let f=s.subcommands[String(e[d]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(d,f)=>{let y=[],h=Number(d[f]);for(let S=0;S<h;S++)y.push(
     S+f+1);return y},l=(d,f,y)=>{for(let h=f;h<d.length-1;h+=1)if(String(d[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
@@ -2682,12 +2682,12 @@ data:
     f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,Ys(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
     if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=d+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let d=r==="\
     xread"?0:3;d<e.length-1;d++)if(String(e[d]).toUpperCase()==="STREAMS"){for(let f=d+1;f<=d+(e.length-1-d)/2;f++)i.push(f);break}break;default:if(s.step>0){let d=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=mc;function Ys(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var zs=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var gr;function gc(r,e){try{let t=gr;
-    return gr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function Sc(r){return gr=r,gc}oe.tryCatch=Sc});var we=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Le=zs();function Ks(r){setTimeout(function(){throw r},0)}function bc(r,e,t){return typeof e==
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=gc;function Ys(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var zs=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var gr;function Sc(r,e){try{let t=gr;
+    return gr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function bc(r){return gr=r,Sc}oe.tryCatch=bc});var we=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Le=zs();function Ks(r){setTimeout(function(){throw r},0)}function kc(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Le.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Le.tryCatch(e)(null):Le.
     tryCatch(e)(null,n),s===Le.errorObj&&Ks(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Ks(s.e)}),
-    r}Sr.default=bc});var br=g(Qs=>{Qs.default=class{}});var Rt=g((Xp,kr)=>{var Xs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    r}Sr.default=kc});var br=g(Qs=>{Qs.default=class{}});var Rt=g((Zp,kr)=>{var Xs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -2696,69 +2696,69 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],kc=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],_c=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
     18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Js=kr.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?kc(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Xs[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=Xs[(t^i>>8)&255]^i<<8}return i&16383};kr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Js(e[0]);t<n;)if(Js(e[t++])!==s)return-1;return s}});var ei=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var _c=/^(?:0|[1-9]\d*)$/;function wc(r){return r==null}function Zs(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Ec(r){return Number.isSafeInteger(r)&&r>=0}function Rc(r){return r!=null&&typeof r!="function"&&Ec(r.length)}
-    function xc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Tc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return _c.test(r)}}function Pc(r,e,t){return xc(t)&&(typeof e=="number"&&Rc(t)&&Tc(e)&&e<t.length||typeof e==
-    "string"&&e in t)?Zs(t[e],r):!1}function vc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&Pc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(wc(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Zs(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=vc});var ti=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Cc(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function Ac(r){return r!==null&&typeof r=="object"&&Cc(r)==="[object Arguments]"}Tt.isArguments=Ac});var Pt=g(Q=>{"use strict";var Oc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?_c(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Xs[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=Xs[(t^i>>8)&255]^i<<8}return i&16383};kr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Js(e[0]);t<n;)if(Js(e[t++])!==s)return-1;return s}});var ei=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var wc=/^(?:0|[1-9]\d*)$/;function Ec(r){return r==null}function Zs(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Rc(r){return Number.isSafeInteger(r)&&r>=0}function xc(r){return r!=null&&typeof r!="function"&&Rc(r.length)}
+    function Tc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Pc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return wc.test(r)}}function vc(r,e,t){return Tc(t)&&(typeof e=="number"&&xc(t)&&Pc(e)&&e<t.length||typeof e==
+    "string"&&e in t)?Zs(t[e],r):!1}function Cc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&vc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(Ec(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Zs(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=Cc});var ti=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Ac(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function Oc(r){return r!==null&&typeof r=="object"&&Ac(r)==="[object Arguments]"}Tt.isArguments=Oc});var Pt=g(Q=>{"use strict";var Mc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),ri=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Oc(e,r,t)};Object.defineProperty(Q,"_\
-    _esModule",{value:!0});Q.noop=void 0;function Mc(){}Q.noop=Mc;ri(ei(),Q);ri(ti(),Q)});var si=g(ni=>{ni.default=()=>()=>{}});var ai=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Ic=si(),_r=200;
-    ee.MAX_ARGUMENT_LENGTH=_r;var Dc="ioredis";function ii(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
+    r[n]=e[t]})),ri=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Mc(e,r,t)};Object.defineProperty(Q,"_\
+    _esModule",{value:!0});Q.noop=void 0;function Ic(){}Q.noop=Ic;ri(ei(),Q);ri(ti(),Q)});var si=g(ni=>{ni.default=()=>()=>{}});var ai=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Dc=si(),_r=200;
+    ee.MAX_ARGUMENT_LENGTH=_r;var Lc="ioredis";function ii(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
     r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=ii;function oi(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=oi;function Lc(r){let e=(0,Ic.default)(`${Dc}:${r}`);function t(...n){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=oi;function Nc(r){let e=(0,Dc.default)(`${Lc}:${r}`);function t(...n){
     if(e.enabled){for(let s=1;s<n.length;s++){let i=ii(n[s]);typeof i=="string"&&i.length>_r&&(n[s]=oi(i,_r))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}ee.default=
-    Lc});var ci=g(li=>{li.default={}});var j=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
+    Nc});var ci=g(li=>{li.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
     k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
     k.convertBufferToString=void 0;var Je=Pt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Je.defaults}});Object.defineProperty(k,"isArg\
-    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var Nc=ai();k.Debug=
-    Nc.default;var $c=ci();function wr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():wr(r[s],e);return n}if(Bc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var $c=ai();k.Debug=
+    $c.default;var Bc=ci();function wr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():wr(r[s],e);return n}if(qc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
     wr(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
-    wr;function Bc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function qc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=qc;function ui(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}k.isInt=ui;function Uc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=Uc;function jc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=jc;function Fc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Fc;function Hc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}k.convertMapToArray=Hc;function Wc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}k.toArg=Wc;function Vc(r,e,t){let n=e.split(`
+    wr;function qc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function Uc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=Uc;function ui(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}k.isInt=ui;function jc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=jc;function Fc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=Fc;function Hc(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Hc;function Wc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}k.convertMapToArray=Wc;function Vc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}k.toArg=Vc;function Gc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=Vc;function Gc(r){if(ui(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=Gc;function Yc(r){if(ui(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
     if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=di(h,y)}),(0,Je.
     defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=di(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
     1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Je.defaults)(o,i),o}k.parseURL=
-    Gc;function di(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Yc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=$c.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Yc;function zc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=zc;function Kc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}k.shuffle=Kc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Qc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
-    Qc;function Xc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Xc});var fi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Er=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return Er(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Jc=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},Zc=r=>{let e=Er(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=Zc;var ed=r=>{for(let e=0;e<r.
-    length;e++){let t=Jc(r[e]);if(t&&t.toLowerCase()==="block"){let n=Er(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=ed});var pi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
-    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var td=function(r){return r};T.passthroughReplyTransformer=td;var rd=function(r){
+    Yc;function di(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function zc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=Bc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=zc;function Kc(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Kc;function Qc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}k.shuffle=Qc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Xc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
+    Xc;function Jc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Jc});var fi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Er=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return Er(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Zc=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},ed=r=>{let e=Er(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=ed;var td=r=>{for(let e=0;e<r.
+    length;e++){let t=Zc(r[e]);if(t&&t.toLowerCase()==="block"){let n=Er(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=td});var pi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
+    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var rd=function(r){return r};T.passthroughReplyTransformer=rd;var nd=function(r){
     if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};T.
-    flattenNestedArrayItems=rd;var nd={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
-    sd={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},id=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=id;var od={2:{legacy:T.passthroughReplyTransformer,
-    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},ad=function(r,e){return sd[e.protocol][e.replyMapping](
-    r,e)};T.transformVsimReply=ad;var ld=function(r,e){return nd[e.protocol][e.replyMapping](r,e)};T.transformPairReply=ld;var cd=function(r,e){return od[e.protocol][e.
-    replyMapping](r,e)};T.transformStreamReadReply=cd;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var te=g(xr=>{"use strict";Object.defineProperty(xr,"__esModule",{value:!0});var yi=De(),dd=Rt(),ud=we(),Ee=j(),vt=fi(),$e=pi(),$=class r{static checkFlag(e,t){
+    flattenNestedArrayItems=nd;var sd={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
+    id={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},od=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=od;var ad={2:{legacy:T.passthroughReplyTransformer,
+    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},ld=function(r,e){return id[e.protocol][e.replyMapping](
+    r,e)};T.transformVsimReply=ld;var cd=function(r,e){return sd[e.protocol][e.replyMapping](r,e)};T.transformPairReply=cd;var dd=function(r,e){return ad[e.protocol][e.
+    replyMapping](r,e)};T.transformStreamReadReply=dd;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var te=g(xr=>{"use strict";Object.defineProperty(xr,"__esModule",{value:!0});var yi=De(),ud=Rt(),fd=we(),Ee=F(),vt=fi(),$e=pi(),$=class r{static checkFlag(e,t){
     return t=t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.
     reply[e]=t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:dd(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:ud(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
@@ -2783,7 +2783,7 @@ data:
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
     this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,Ee.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,ud.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,yi.exists)(this.name,{caseInsensitive:!0}))){
+    n(s)}});this.promise=(0,fd.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,yi.exists)(this.name,{caseInsensitive:!0}))){
     let t=(0,yi.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
     return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};$.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
@@ -2799,23 +2799,23 @@ data:
     field",$e.transformPairReply);$.setReplyTransformer("xread",$e.transformStreamReadReply);$.setReplyTransformer("xreadgroup",$e.transformStreamReadReply);for(let r of $e.
     sortedSetWithScorePairCommands)$.setReplyTransformer(r,$e.transformPairReply);var Rr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(Pr=>{"use strict";Object.defineProperty(Pr,"__esModule",{value:!0});var fd=j(),pd=(0,fd.Debug)("AbstractConnector"),Tr=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{pd("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};Pr.default=Tr});var gi=g(Cr=>{"use strict";Object.defineProperty(Cr,"__esModule",{value:!0});var yd=require("net"),hd=require("tls"),md=j(),gd=Ct(),vr=class extends gd.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(Pr=>{"use strict";Object.defineProperty(Pr,"__esModule",{value:!0});var pd=F(),yd=(0,pd.Debug)("AbstractConnector"),Tr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{yd("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};Pr.default=Tr});var gi=g(Cr=>{"use strict";Object.defineProperty(Cr,"__esModule",{value:!0});var hd=require("net"),md=require("tls"),gd=F(),Sd=Ct(),vr=class extends Sd.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(md.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,hd.connect)(n):this.stream=(0,yd.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Cr.default=vr});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});function Sd(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    process.nextTick(()=>{if(!this.connecting){i(new Error(gd.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,md.connect)(n):this.stream=(0,hd.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Cr.default=vr});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});function bd(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
     (e.port||26379)}var Ar=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
-    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(Sd(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};Or.default=Ar});var ki=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var bd=j(),Mr=(0,bd.Debug)("FailoverDetector"),bi="+swit\
+    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(bd(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
+     @${this.cursor}`}};Or.default=Ar});var ki=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var kd=F(),Mr=(0,kd.Debug)("FailoverDetector"),bi="+swit\
     ch-master",Ir=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
     disconnect()}async subscribe(){Mr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(bi).catch(s=>{Mr("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
     s===bi&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Mr("Failover detected, disconnecting"),this.connector.disconnect()}};At.FailoverDetector=
-    Ir});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var kd=require("net"),Ze=j(),_d=require("tls"),_i=Si();et.
-    SentinelIterator=_i.default;var wd=Ct(),Ed=tt(),Rd=ki(),Be=(0,Ze.Debug)("SentinelConnector"),Dr=class extends wd.default{constructor(e){if(super(e.disconnectTimeout),
+    Ir});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var _d=require("net"),Ze=F(),wd=require("tls"),_i=Si();et.
+    SentinelIterator=_i.default;var Ed=Ct(),Rd=tt(),xd=ki(),Be=(0,Ze.Debug)("SentinelConnector"),Dr=class extends Ed.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
     options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new _i.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
     e.role;return t||(Be("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
@@ -2825,7 +2825,7 @@ data:
     er ${l}ms.`;t&&(d+=` Last error: ${t.message}`),Be(d);let f=new Error(d);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Ze.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return Be("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,_d.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,kd.createConnection)(i),this.stream.once("\
+    this.stream=(0,wd.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,_d.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
     se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Be(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
     if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(Ze.packObject).forEach(n=>{if((n.flags?n.
@@ -2833,20 +2833,20 @@ data:
     host,i.port)}}),Be("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(Ze.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(xd(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Ed.
+    sentinelNatResolve(Td(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Rd.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",Td);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",Pd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new Rd.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};et.default=Dr;function xd(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new xd.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};et.default=Dr;function Td(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),wi(t)}function wi(r){return{host:r.ip,port:Number(r.port)}}function Td(){}});var Ei=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var Pd=gi();qe.StandaloneConnector=
-    Pd.default;var vd=Ot();qe.SentinelConnector=vd.default});var Ti=g((yy,xi)=>{"use strict";var Ri=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),wi(t)}function wi(r){return{host:r.ip,port:Number(r.port)}}function Pd(){}});var Ei=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var vd=gi();qe.StandaloneConnector=
+    vd.default;var Cd=Ot();qe.SentinelConnector=Cd.default});var Ti=g((my,xi)=>{"use strict";var Ri=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Ue,Error);Object.defineProperty(Ue.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
     function Lr(r,e,t){Ri(e),Ri.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
     Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}rt.inherits(Lr,Ue);Object.defineProperty(
@@ -2855,13 +2855,13 @@ data:
     Nr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Mt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Mt,Ue);Object.defineProperty(Mt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function $r(r){
     Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}rt.inherits($r,Mt);Object.defineProperty(
-    $r.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});xi.exports={RedisError:Ue,ParserError:Lr,ReplyError:Nr,AbortError:Mt,InterruptError:$r}});var Ci=g((hy,vi)=>{"use strict";var Pi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Br=class extends je{constructor(e,t,n){
+    $r.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});xi.exports={RedisError:Ue,ParserError:Lr,ReplyError:Nr,AbortError:Mt,InterruptError:$r}});var Ci=g((gy,vi)=>{"use strict";var Pi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Br=class extends je{constructor(e,t,n){
     Pi(t),Pi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},qr=class extends je{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
     return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},Ur=class extends It{get name(){return this.constructor.name}};vi.exports=
-    {RedisError:je,ParserError:Br,ReplyError:qr,AbortError:It,InterruptError:Ur}});var nt=g((my,Ai)=>{"use strict";var Cd=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ti():Ci();Ai.exports=Cd});var Oi=g(Fr=>{"use strict";Object.defineProperty(Fr,"__esModule",{value:!0});var Ad=nt(),jr=class extends Ad.AbortError{constructor(e){let t=`Reached the max re\
+    {RedisError:je,ParserError:Br,ReplyError:qr,AbortError:It,InterruptError:Ur}});var nt=g((Sy,Ai)=>{"use strict";var Ad=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ti():Ci();Ai.exports=Ad});var Oi=g(Fr=>{"use strict";Object.defineProperty(Fr,"__esModule",{value:!0});var Od=nt(),jr=class extends Od.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};Fr.default=jr});var Mi=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Od=Oi();Dt.MaxRetriesPerRequestError=Od.default});var Ii=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Di=g(Vr=>{"use strict";Object.defineProperty(Vr,"__esModule",{value:!0});var Wr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    return this.constructor.name}};Fr.default=jr});var Mi=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Md=Oi();Dt.MaxRetriesPerRequestError=Md.default});var Ii=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Di=g(Vr=>{"use strict";Object.defineProperty(Vr,"__esModule",{value:!0});var Wr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
     this.set[Hr(e)][t]=!0}del(e,t){delete this.set[Hr(e)][t]}channels(e){return Object.keys(this.set[Hr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
     this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Vr.default=Wr;function Hr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
     ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var Li=g(Nt=>{"use strict";Object.defineProperty(Nt,"__esModule",{value:!0});Nt.VerbatimString=void 0;var Gr=class extends String{constructor(e,t){super(t),this.
@@ -2971,8 +2971,8 @@ data:
     this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",ct).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
     configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,u,"m",Ht).call(this,e,t-1,s,i))},ct=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
     u,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,u,
-    "m",Ht).call(this,e,t-1,i,o))};_n={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var co=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var oo=te(),Md=j(),ao=Di(),N=io(),lo=(0,Md.Debug)("dataHandler"),Rn=class{constructor(e,t){
-    this.redis=e;let n=Ld(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    "m",Ht).call(this,e,t-1,i,o))};_n={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var co=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var oo=te(),Id=F(),ao=Di(),N=io(),lo=(0,Id.Debug)("dataHandler"),Rn=class{constructor(e,t){
+    this.redis=e;let n=Nd(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
@@ -2997,22 +2997,22 @@ data:
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};xn.default=Rn;var Id={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};xn.default=Rn;var Dd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
     [N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,[N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.DOUBLE]:Buffer,[N.RESP_TYPES.BOOLEAN]:Number,
-    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},Dd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function Ld(r){let e=r.replyMapping==="resp3"?Dd:Id;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
+    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},Ld={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function Nd(r){let e=r.replyMapping==="resp3"?Ld:Dd;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
     [N.RESP_TYPES.DOUBLE]:String}:e}var de=new WeakMap;function wn(r,e){let t=de.has(r)?de.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),de.delete(r),!0):(de.
     set(r,t),!1)}function En(r,e){let t=de.has(r)?de.get(r):r.args.length;return t===0?Number(e)===0?(de.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
     (de.set(r,t),!1))}});var dt=g(v=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.interceptHimportControlCommand=v.isHimportControlCommand=v.isInternalHimportCommand=
     v.unbindHimportCoordinator=v.setHimportRole=v.interceptHimportPipeline=v.interceptHimportCommand=v.getHimportBinding=v.bindHimportCoordinator=v.cloneHimportFieldsets=
-    v.hasHimportCoordinator=void 0;var fo=te(),Nd=j();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,po=new WeakSet,$d=(0,Nd.Debug)("him\
+    v.hasHimportCoordinator=void 0;var fo=te(),$d=F();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,po=new WeakSet,Bd=(0,$d.Debug)("him\
     port");function uo(r){return r instanceof Buffer?Buffer.from(r):r}function Tn(r){return Buffer.from(r).toString("base64")}function yo(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function Bd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function qd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
     h HIMPORT fieldset fields value must be an array");let s=uo(n.name),i=Tn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
     fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return uo(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=Bd;var Pn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=qd;var Pn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
     new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:Tn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
@@ -3024,7 +3024,7 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Gd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Yd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
     ensurePrepared(a,s.definition);Promise.resolve(d).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
     let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new fo.default("h\
     import",["PREPARE",t.name,...t.fields]);po.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
@@ -3032,54 +3032,54 @@ data:
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
     this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};v.default=
-    Pn;function qd(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=qd;function Ud(r){return Re.get(r)}v.getHimportBinding=
-    Ud;function jd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||ho(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=jd;function Fd({
+    Pn;function Ud(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=Ud;function jd(r){return Re.get(r)}v.getHimportBinding=
+    jd;function Fd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||ho(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=Fd;function Hd({
     owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Re.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
      available for the pipeline")),!0;l=h,s(l)}let d=a.coordinator.prepareCommands(l,e);return d?(d.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}v.interceptHimportPipeline=
-    Fd;function Hd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Hd;function Wd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
-    !1}v.unbindHimportCoordinator=Wd;function ho(r){return po.has(r)}v.isInternalHimportCommand=ho;function mo(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(yo(r.args[0]))}v.isHimportControlCommand=mo;function Vd(r,e){if(!mo(e)||r.length===0)return!1;let t=r.map(n=>{let s=new fo.
+    Hd;function Wd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Wd;function Vd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
+    !1}v.unbindHimportCoordinator=Vd;function ho(r){return po.has(r)}v.isInternalHimportCommand=ho;function mo(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(yo(r.args[0]))}v.isHimportControlCommand=mo;function Gd(r,e){if(!mo(e)||r.length===0)return!1;let t=r.map(n=>{let s=new fo.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&$d("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
-    Vd;function Gd(r){return r.message.toLowerCase().includes("no such fieldset")}});var wo=g(F=>{"use strict";Object.defineProperty(F,"__esModule",{value:!0});F.readyHandler=F.errorHandler=F.closeHandler=F.connectHandler=void 0;var Yd=nt(),zd=te(),
-    Kd=Mi(),xe=j(),Qd=Ii(),Xd=co(),ko=dt(),D=(0,xe.Debug)("connection");function go(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&Bd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
+    Gd;function Yd(r){return r.message.toLowerCase().includes("no such fieldset")}});var wo=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var zd=nt(),Kd=te(),
+    Qd=Mi(),xe=F(),Xd=Ii(),Jd=co(),ko=dt(),D=(0,xe.Debug)("connection");function go(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
     hello(n),errorHandler:bo})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:bo});r.condition.select&&e.push({kind:"sele\
     ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(D("set the connection name [%s]",r.options.connectionName),
     e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(D("set the connection to readonly mode"),
     e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(D("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",Qd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    "SETINFO","LIB-VER",Xd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
     options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,ko.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
     e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function So(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
     "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&_o(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function Jd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Xd.
+    if(a){a(o.reason);continue}throw o.reason}}}function Zd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Jd.
     default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,ko.getHimportBinding)(r)?.coordinator.beginSession(
     r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await So(go(r),r.condition.protocol)}catch(i){if(!n())return;
     if(!_o(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
      support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),D("server rejected RESP3, downgrading connection to \
     RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await So(go(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
-    if(!n())return;if(!r.options.enableReadyCheck)return s()?F.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;F.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}F.connectHandler=Jd;function bo(r){let e=r.
+    if(!n())return;if(!r.options.enableReadyCheck)return s()?H.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
+    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=Zd;function bo(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
     on 5 and under.`);return}throw r}function _o(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function vn(r){let e=new Yd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function Zd(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(vn(n));continue}t++}}function eu(r){
+    LO")}function vn(r){let e=new zd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function eu(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(vn(n));continue}t++}}function tu(r){
     for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(vn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(vn(t))):e++}}function tu(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&Zd(r.commandQueue),r.offlineQueue.length&&eu(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    e,1),t.reject(vn(t))):e++}}function ru(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&eu(r.commandQueue),r.offlineQueue.length&&tu(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
     r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,D("skip reconnecting since the connection\
      is manually closed."),e();if(typeof r.options.retryStrategy!="function")return D("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
     retryStrategy(++r.retryAttempts);if(typeof n!="number")return D("skip reconnecting because `retryStrategy` doesn't return a number"),e();D("reconnect in %sms",n),
     r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
     typeof s=="number"&&(s<0?D("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(D("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Kd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}F.closeHandler=
-    tu;function ru(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}F.errorHandler=ru;function nu(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return zd.default.
+    nd queue..."),r.flushQueue(new Qd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
+    ru;function nu(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=nu;function su(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Kd.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
     null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
@@ -3088,48 +3088,48 @@ data:
     for(D("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
     t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){D("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}F.readyHandler=nu});var Eo=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}H.readyHandler=su});var Eo=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var On=g(An=>{"use strict";Object.defineProperty(An,"__esModule",{value:!0});var su=require("stream"),Cn=class extends su.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var On=g(An=>{"use strict";Object.defineProperty(An,"__esModule",{value:!0});var iu=require("stream"),Cn=class extends iu.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
     n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};An.default=Cn});var Co=g(O=>{"use strict";Object.defineProperty(O,"__esModule",{value:!0});O.executeWithAutoPipelining=O.getFirstValueInFlattenedArray=O.shouldUseAutoPipelining=
-    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var xo=Pt(),iu=Rt(),Ro=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
+    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var xo=Pt(),ou=Rt(),Ro=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
     function To(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
     delete(e);let n=t[O.kCallbacks];t[O.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&To(r,e)})}function ou(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=ou;function Po(r){for(let e=0;e<
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&To(r,e)})}function au(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=au;function Po(r){for(let e=0;e<
     r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,xo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}O.getFirstValueInFlattenedArray=Po;function au(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    0)return n[0]}}O.getFirstValueInFlattenedArray=Po;function lu(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
     if(n.length)return t[n[0]]}return Po(e)}function vo(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(xo.noop),(0,Ro.default)(
-    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}vo(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[iu(`${i}${au(
+    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}vo(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[ou(`${i}${lu(
     t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let d=(0,zt.exists)(t)&&(0,zt.hasFlag)(t,"readonly");o+=d?":read":":write"}if(!r._autoPipelines.
     has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(To,r,
     o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,Ro.default)(l,s)}
-    O.executeWithAutoPipelining=vo});var Ao=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});var lu=require("crypto"),cu=te(),du=we(),Mn=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,lu.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends cu.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
+    O.executeWithAutoPipelining=vo});var Ao=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});var cu=require("crypto"),du=te(),uu=we(),Mn=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,cu.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends du.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,du.default)(i.promise,s),e.sendCommand(i)}};In.default=Mn});var Nn=g(Ln=>{"use strict";Object.defineProperty(Ln,"__esModule",{value:!0});var uu=De(),Kt=Co(),fu=te(),pu=Ao(),ne=class{constructor(){this.options={},this.scriptsSet=
+    a)}),(0,uu.default)(i.promise,s),e.sendCommand(i)}};In.default=Mn});var Nn=g(Ln=>{"use strict";Object.defineProperty(Ln,"__esModule",{value:!0});var fu=De(),Kt=Co(),pu=te(),yu=Ao(),ne=class{constructor(){this.options={},this.scriptsSet=
     {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return Dn.slice(0)}createBuiltinCommand(e){return{string:ue(null,e,"utf8"),buffer:ue(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new pu.default(t.lua,t.numberOfKeys,this.options.
+    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new yu.default(t.lua,t.numberOfKeys,this.options.
     keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=Oo(e,e,n,"utf8"),this[e+"Buffer"]=Oo(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},Dn=uu.list.filter(r=>r!=="monitor");Dn.push("sentinel");Dn.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
+    s not implemented')}},Dn=fu.list.filter(r=>r!=="monitor");Dn.push("sentinel");Dn.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
     r+"Buffer",r,null)});ne.prototype.call=ue("call","utf8");ne.prototype.callBuffer=ue("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function ue(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
     new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Kt.shouldUseAutoPipelining)(this,r,s)?(0,Kt.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new fu.default(s,n,o,i))}}function Oo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    this.sendCommand(new pu.default(s,n,o,i))}}function Oo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
     return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Kt.shouldUseAutoPipelining)(this,r,e)?(0,Kt.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}Ln.default=ne});var qn=g(Bn=>{"use strict";Object.defineProperty(Bn,"__esModule",{value:!0});var $n=Rt(),Mo=De(),Io=we(),yu=require("util"),hu=te(),mu=require("buffer"),gu=j(),
-    Su=Nn(),bu=dt();function ku(r,e){let t=$n(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[$n(e[s])]!==n)return-1;return t}var fe=class extends Su.
+    this,s,o,i)}}Ln.default=ne});var qn=g(Bn=>{"use strict";Object.defineProperty(Bn,"__esModule",{value:!0});var $n=Rt(),Mo=De(),Io=we(),hu=require("util"),mu=te(),gu=require("buffer"),Su=F(),
+    bu=Nn(),ku=dt();function _u(r,e){let t=$n(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[$n(e[s])]!==n)return-1;return t}var fe=class extends bu.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -3139,44 +3139,44 @@ data:
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
     name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Mo.exists)(l.name,{caseInsensitive:!0})&&(0,Mo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
     s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,d=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!d&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let L=new hu.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new mu.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
     o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
     [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};Bn.default=fe;
-    var _u=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,_u.apply(this,arguments)};var Do=fe.prototype.execBuffer;fe.prototype.execBuffer=
-    (0,yu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),Do.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
-    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(gu.noop),r&&!this.nodeifiedPromise&&
+    var wu=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,wu.apply(this,arguments)};var Do=fe.prototype.execBuffer;fe.prototype.execBuffer=
+    (0,hu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),Do.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
+    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Su.noop),r&&!this.nodeifiedPromise&&
     (this.nodeifiedPromise=!0,(0,Io.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
     0)return this._transactions-=1,Do.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Io.default)(this.promise,r)),this._queue.length||this.
     resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&$n.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=ku(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,bu.
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=_u(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,ku.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
     l,d={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=mu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
+    f.length>=gu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
     stream.write(Buffer.concat(l))):d.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    d,n);return t.promise}}});var Fn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var wu=[{regex:/^ECHO/i,
+    d,n);return t.promise}}});var Fn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Eu=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function Eu(r,e){let t=0;for(let s of wu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Eu;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    args:-1}];function Ru(r,e){let t=0;for(let s of Eu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Ru;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
     nnel"):require("node:diagnostics_channel")}catch{return}})(),Un=ut&&typeof ut.tracingChannel=="function",Lo=Un?ut.tracingChannel("ioredis:command"):void 0,No=Un?
-    ut.tracingChannel("ioredis:batch"):void 0,$o=Un?ut.tracingChannel("ioredis:connect"):void 0;function jn(r){return!!r&&r.hasSubscribers!==!1}var Bo=()=>{};function Ru(r,e){
-    if(!jn(Lo))return r();let t=Lo.tracePromise(r,e());return t.catch(Bo),t}X.traceCommand=Ru;function xu(r,e){if(!jn(No))return r();let t=No.tracePromise(r,e());return t.
-    catch(Bo),t}X.traceBatch=xu;function Tu(r,e){return jn($o)?$o.tracePromise(r,e()):r()}X.traceConnect=Tu});var Uo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Hn=j(),Wn=we(),qo=qn(),Pu=Fn();function vu(r){r.
+    ut.tracingChannel("ioredis:batch"):void 0,$o=Un?ut.tracingChannel("ioredis:connect"):void 0;function jn(r){return!!r&&r.hasSubscribers!==!1}var Bo=()=>{};function xu(r,e){
+    if(!jn(Lo))return r();let t=Lo.tracePromise(r,e());return t.catch(Bo),t}X.traceCommand=xu;function Tu(r,e){if(!jn(No))return r();let t=No.tracePromise(r,e());return t.
+    catch(Bo),t}X.traceBatch=Tu;function Pu(r,e){return jn($o)?$o.tracePromise(r,e()):r()}X.traceConnect=Pu});var Uo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Hn=F(),Wn=we(),qo=qn(),vu=Fn();function Cu(r){r.
     pipeline=function(n){let s=new qo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
     (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new qo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
     isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Hn.noop),(0,Wn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
     L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let d=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
     it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Hn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,Pu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    _buildBatchContext"in this.redis?(0,vu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Wn.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Hn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=vu});var jo=g(Vn=>{"use strict";Object.defineProperty(Vn,"__esModule",{value:!0});function Cu(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Vn.default=Cu});var Ho=g(($y,Fo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    isArray(s)&&(s=(0,Hn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Cu});var jo=g(Vn=>{"use strict";Object.defineProperty(Vn,"__esModule",{value:!0});function Au(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Vn.default=Au});var Ho=g((qy,Fo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}A.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};A.prototype.get=function(e){return this.peekAt(e)};A.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};A.prototype.
     peekFront=function(){return this.peek()};A.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(A.prototype,"length",{get:function(){return this.
@@ -3210,13 +3210,13 @@ data:
     _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};A.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};A.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Fo.exports=A});var tt=g(zn=>{"use strict";var Go;Object.defineProperty(zn,"__esModule",{value:!0});var Wo=De(),Yo=require("events"),Gn=we(),Au=br(),me=te(),Ou=Ei(),Mu=Ot(),pe=wo(),
-    zo=Eo(),Iu=On(),Du=Uo(),se=j(),Yn=Fn(),Lu=jo(),Nu=Nn(),ye=Pt(),We=dt(),$u=dt(),Vo=Ho(),he=(0,se.Debug)("redis"),ge=class r extends Nu.default{static createClient(...e){
+    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Fo.exports=A});var tt=g(zn=>{"use strict";var Go;Object.defineProperty(zn,"__esModule",{value:!0});var Wo=De(),Yo=require("events"),Gn=we(),Ou=br(),me=te(),Mu=Ei(),Iu=Ot(),pe=wo(),
+    zo=Eo(),Du=On(),Lu=Uo(),se=F(),Yn=Fn(),Nu=jo(),$u=Nn(),ye=Pt(),We=dt(),Bu=dt(),Vo=Ho(),he=(0,se.Debug)("redis"),ge=class r extends $u.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
     manuallyClosing=!1,this[Go]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Yo.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,$u.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
+    (0,Bu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new Mu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Ou.StandaloneConnector(this.options);this.options.
+    options.sentinels){let s=new Iu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Mu.StandaloneConnector(this.options);this.options.
     scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(ye.
     noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Yn.traceConnect)(()=>this._connect(),
     ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Gn.default)(t,e)}_connect(){
@@ -3275,7 +3275,7 @@ data:
     "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,ye.defaults)(t,{tls:!0}),(0,ye.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
     only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){he.enabled&&he("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Iu.default({objectMode:!0,key:t,redis:this,
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Du.default({objectMode:!0,key:t,redis:this,
     command:e,...n})}flushQueue(e,t){t=(0,ye.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
@@ -3283,58 +3283,58 @@ data:
     "string")return e(null,s);let i={},o=s.split(`\r
     `);for(let a=0;a<o.length;++a){let[l,...d]=o[a].split(":"),f=d.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;he("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Go=We.hasHimportCoordinator;ge.Cluster=Au.default;ge.Command=me.default;ge.defaultOptions=zo.DEFAULT_REDIS_OPTIONS;
-    (0,Lu.default)(ge,Yo.EventEmitter);(0,Du.addTransactionSupport)(ge.prototype);zn.default=ge});var Kn=g((C,Qo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
-    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Qo.exports=tt().default;var Bu=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
-    return Bu.default}});var qu=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return qu.default}});var Uu=br();Object.defineProperty(C,"Cluster",
-    {enumerable:!0,get:function(){return Uu.default}});var ju=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return ju.default}});var Fu=On();
-    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Fu.default}});var Hu=qn();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
-    return Hu.default}});var Wu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Wu.default}});var Ko=Ot();Object.defineProperty(
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Go=We.hasHimportCoordinator;ge.Cluster=Ou.default;ge.Command=me.default;ge.defaultOptions=zo.DEFAULT_REDIS_OPTIONS;
+    (0,Nu.default)(ge,Yo.EventEmitter);(0,Lu.addTransactionSupport)(ge.prototype);zn.default=ge});var Kn=g((C,Qo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
+    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Qo.exports=tt().default;var qu=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
+    return qu.default}});var Uu=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return Uu.default}});var ju=br();Object.defineProperty(C,"Cluster",
+    {enumerable:!0,get:function(){return ju.default}});var Fu=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return Fu.default}});var Hu=On();
+    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Hu.default}});var Wu=qn();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
+    return Wu.default}});var Vu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Vu.default}});var Ko=Ot();Object.defineProperty(
     C,"SentinelConnector",{enumerable:!0,get:function(){return Ko.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Ko.SentinelIterator}});
     C.ReplyError=nt().ReplyError;Object.defineProperty(C,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function Vu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=Vu});var wp={};Kl(wp,{BASIC_CHECKS:()=>Hl});module.exports=Ql(wp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
-    function I(r){return r.length===0?"none":r.join(", ")}async function W(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
+    be used.")}});function Gu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=Gu});var Rp={};Ql(Rp,{BASIC_CHECKS:()=>Wl});module.exports=Xl(Rp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
+    function I(r){return r.length===0?"none":r.join(", ")}async function V(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new E(I(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[R(o.reason)]:[]);if(i.length>0)throw new _(
     I(i))}function R(r){return r instanceof Error?r.message:String(r)}function _s(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function ws(r){let e;return t=>{t!==e&&r(t),e=t}}var As=require("node:fs"),Os=require("node:net");var Xl={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Jl("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
+    `)}}function ws(r){let e;return t=>{t!==e&&r(t),e=t}}var As=require("node:fs"),Os=require("node:net");var Jl={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Zl("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Ae("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:Ae("MAX_LAG",1e3),flowControl:Oe("FLOW_CONTROL"),strict:Oe("STRICT"),holdsReplies:Oe("HOLDS_REPLIES"),syncsWrites:Oe("SYNCS_WRITES"),detectNodeLoss:Oe("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Oe("SWITCH_OVER_ON_SLOW_DISK"),grace:Ae("GRACE",1e3,1)};function Ae(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(
-    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function Jl(r,e){return{variable:r,write:t=>t,read:t=>t.
-    oneOf(r,e)}}var Tp=Object.keys(Xl);var Rs=require("node:net"),xs=require("node:tls");function V(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function Zl(r,e){return{variable:r,write:t=>t,read:t=>t.
+    oneOf(r,e)}}var vp=Object.keys(Jl);var Rs=require("node:net"),xs=require("node:tls");function j(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
     t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function Ts({user:r,
-    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Ps(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var Zl=1e4,
+    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Ps(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var ec=1e4,
     Es=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:Es,callback:a=>(n?.(Es.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:Zl};return t?(0,xs.connect)({...o,...t}):(0,Rs.connect)(o)}var ec=["ECONNRESET","ECONNABORTED","EPIPE"],tc=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],rc=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function vs(r,e){if(r instanceof AggregateError)return nc(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    ec.includes(t)?{kind:"refused",message:n}:rc.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function nc(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!tc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    keepAlive:!0,keepAliveInitialDelay:ec};return t?(0,xs.connect)({...o,...t}):(0,Rs.connect)(o)}var tc=["ECONNRESET","ECONNABORTED","EPIPE"],rc=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],nc=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function vs(r,e){if(r instanceof AggregateError)return sc(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    tc.includes(t)?{kind:"refused",message:n}:nc.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function sc(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!rc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
     silent",afterMs:e,message:t}}var Qe=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Ms(r,e){let t=new fr(r),n=e(t);if(t.problems.
     length>0)throw new Qe(t.problems);return n}function Is(r){return(0,As.readFileSync)(r,"utf8").replace(/\n+$/,"")}var fr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
     "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>ur(s).length>
-    0&&ur(s).every(sc),n=ur(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
-    osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>V(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
+    0&&ur(s).every(ic),n=ur(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>j(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function ur(r){return r.split(" ").filter(e=>e!=="")}function sc(r){return(0,Os.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    "but is not set":`got '${s}'`}`),"")}};function ur(r){return r.split(" ").filter(e=>e!=="")}function ic(r){return(0,Os.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
     test(r)}var Ds="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,Ls=15e3,wt=6e4,Ns=300,pr=7,$s={switchover:60,observe:300},Bs={min:10,max:600},yr={default:4,max:8},qs=50,Us=200,js=6e4,G={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},Dp=G.promotable+G.flowing+4e4+2*G.readBack;var ic=["verify","switchover","observe"];function Hs(r){let e={MODE:"verify",READY_TIMEOUT:`${Ns}`};return Ms({...e,...r},t=>{let n=t.oneOf("MODE",ic),s=Fs(t,"P\
+    flowing:1e4,steady:1e3,readBack:3e4},Np=G.promotable+G.flowing+4e4+2*G.readBack;var oc=["verify","switchover","observe"];function Hs(r){let e={MODE:"verify",READY_TIMEOUT:`${Ns}`};return Ms({...e,...r},t=>{let n=t.oneOf("MODE",oc),s=Fs(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
-    , digits, '.', '-', '_'"),sentinels:oc(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:ac(t),servers:t.number("EXPECTED_SERVER\
+    , digits, '.', '-', '_'"),sentinels:ac(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:lc(t),servers:t.number("EXPECTED_SERVER\
     S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),agentPort:t.has("AGENT_P\
     ORT")?t.number("AGENT_PORT",1):void 0,memberAgents:t.has("MEMBER_AGENTS")?t.addresses("MEMBER_AGENTS"):void 0,user:t.optional("USER_NAME"),password:s,sentinelPassword:t.
-    has("SENTINEL_PASSWORD_FILE")?Fs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?dc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
-    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?lc(t):void 0,drill:n==="switchover"||n===
-    "observe"?cc(t,n):void 0}})}function oc(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
-    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function ac(r){return[
-    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function lc(r){return{
-    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function cc(r,e){let{min:t,max:n}=Bs;return{mode:e,limitSeconds:r.has(
+    has("SENTINEL_PASSWORD_FILE")?Fs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?uc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
+    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?cc(t):void 0,drill:n==="switchover"||n===
+    "observe"?dc(t,n):void 0}})}function ac(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
+    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function lc(r){return[
+    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function cc(r){return{
+    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function dc(r,e){let{min:t,max:n}=Bs;return{mode:e,limitSeconds:r.has(
     "DRILL_LIMIT")?r.number("DRILL_LIMIT",t,n):$s[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,yr.max):yr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
-    function dc(r){let e=t=>Ws(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Fs(r,e){let t=r.passwordFile(e),
+    function uc(r){let e=t=>Ws(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Fs(r,e){let t=r.passwordFile(e),
     n=Ws(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Ws(r,e,t){try{return t?Is(t):void 0}catch(n){
     r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}function Vs(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function hr(r,e,t){return Vs([r,e,t],{widths:[5,14],gap:" "})}var Xe=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
@@ -3346,18 +3346,18 @@ data:
     `,n,"latin1")}return t.subarray(0,n)}function Jo(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function H(r){return Array.isArray(r)}function Zo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    `).join("")}`}function W(r){return Array.isArray(r)}function Zo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Se(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var Gu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ea=32,Yu=64*1024,zu={"+":r=>r,"-":r=>({
-    error:r}),":":Xu,"(":r=>r,",":Ju,"#":r=>r==="t"?1:0,_:()=>null},Ku=["$","!","="],Qu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},ta=13,ra=10,Xt=class{constructor(e,t=Gu,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(r.afterMs)} ms`}var Yu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ea=32,zu=64*1024,Ku={"+":r=>r,"-":r=>({
+    error:r}),":":Ju,"(":r=>r,",":Zu,"#":r=>r==="t"?1:0,_:()=>null},Qu=["$","!","="],Xu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},ta=13,ra=10,Xt=class{constructor(e,t=Yu,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
     ra,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
     0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==ta)throw new q("a line does not end in CR LF");let l=String.
     fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
     o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==ta||a[l+s+1]!==ra)throw new q("a bulk \
     string is longer than its declared length");let d=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),i}parseLine(e,t){let n=zu[e]?.(t),s=Qu[e];if(n!==void 0)this.add(n);else if(Ku.includes(e))this.startBulk(e,na(t));else if(s)this.startList(s.kind,s.per*na(
+    4):d),i}parseLine(e,t){let n=Ku[e]?.(t),s=Xu[e];if(n!==void 0)this.add(n);else if(Qu.includes(e))this.startBulk(e,na(t));else if(s)this.startList(s.kind,s.per*na(
     t));else throw new q(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new q(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new q(`lists nested more than ${this.limits.depth}\
      deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ea),this.open.push({kind:e,items:[],left:t}),
@@ -3365,76 +3365,76 @@ data:
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new q(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Yu&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Xu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Ju(r){
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>zu&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Ju(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Zu(r){
     return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function na(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var sa=["subscribe","psubscribe","ssubscribe"],Zu=["message","pmessage","smessage"],ef=["CLIENT","REPLY","SKIP"],tf=1e3,rf=1e4,z=class r{constructor(e,t){this.endpoint=
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var sa=["subscribe","psubscribe","ssubscribe"],ef=["message","pmessage","smessage"],tf=["CLIENT","REPLY","SKIP"],rf=1e3,nf=1e4,z=class r{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Xt((n,s)=>this.receive(n,s),t.
     limits,t.encoding),this.socket=Me(e,n=>this.take(n)),this.socket.on("error",n=>this.end(vs(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??rf)){let o=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(ef,n),new Promise(o=>this.enqueue(e,o,t))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??nf)){let o=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(tf,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=tf}=this.endpoint,n=Ts(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=rf}=this.endpoint,n=Ts(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Ps(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
     let s=performance.now(),i=sa.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Qn(o,{kind:"silent",
     afterMs:performance.now()-s});o.timer=new Xe(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(nf)?e.map(Jo).join(""):Xo(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(sf)?e.map(Jo).join(""):Xo(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof q))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=H(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&sa.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(H(e)&&(t||this.subscribed&&Zu.includes(String(n)))){this.options.onPush?.(e);return}let i=sf(e);s&&2*++this.replied>=this.pending.length&&(this.
+    ended)return;let n=W(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&sa.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(W(e)&&(t||this.subscribed&&ef.includes(String(n)))){this.options.onPush?.(e);return}let i=of(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Qn(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Qn(t,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Xn(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=z.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
-    close(),o}function nf(r){return r.every(e=>typeof e=="string")}function Qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function sf(r){
-    return typeof r!="object"||r===null||H(r)?{kind:"reply",reply:r}:{kind:Zo(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=of(n);e.push({host:s.get("ip")??"",port:Jn(s,"port",0),state:s.get("state")??"",
-    offset:Jn(s,"offset",0),lagMs:af(s,"lag")})}return e}function of(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Jn(r,e,t){let n=Number(r.get(e)??
-    Number.NaN);return Number.isNaN(n)?t:n}function af(r,e){let t=Jn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function ia(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function Zn(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
+    close(),o}function sf(r){return r.every(e=>typeof e=="string")}function Qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function of(r){
+    return typeof r!="object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:Zo(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=af(n);e.push({host:s.get("ip")??"",port:Jn(s,"port",0),state:s.get("state")??"",
+    offset:Jn(s,"offset",0),lagMs:lf(s,"lag")})}return e}function af(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Jn(r,e,t){let n=Number(r.get(e)??
+    Number.NaN);return Number.isNaN(n)?t:n}function lf(r,e){let t=Jn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function ia(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function Zn(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
     endpoint)}ask(...e){return this.execute(e)}async execute(e){let t=await this.send(e);if(t.kind==="reply")return t.reply;throw this.errorFor(t,e)}send(e){return this.
     connection.send(e,this.timeoutMs)}async info(e){return Ve(String(await this.ask("INFO",e)))}close(){this.connection.close()}errorFor(e,t){return new Error(`${t.
     slice(0,2).join(" ")} failed on ${this.address}: ${Se(e)}.`)}};var be=class extends Error{},ke=class extends Error{},ft=class extends Zt{errorFor(e){return Te(e,this.address)}async errorOf(...e){let t=await this.send(e);if(t.
     kind==="reply")return;let n=Te(t,this.address);if(n instanceof ke)return n.message;throw n}};function er(r,e){if(r.kind==="reply")return r.reply;throw Te(r,e)}function Te(r,e){
     switch(r.kind){case"silent":return new be(`${e}: ${pt(r.message)}`);case"refused":case"untrusted":return new be(`${e}: ${r.message}`);default:return new ke(r.message)}}
     function pt(r){return r??`no reply within ${P/1e3} s`}function ie(r,{user:e,password:t,tls:n},s){let i=z.open({...r,user:e,password:t,tls:n,connectTimeoutMs:P});
-    return es(new ft(i,P),s)}async function es(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return W(r,s=>ie(s,e,n),t)}function ts(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:d})=>({host:l,port:d})),
+    return es(new ft(i,P),s)}async function es(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return V(r,s=>ie(s,e,n),t)}function ts(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:d})=>({host:l,port:d})),
     name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},failoverDetector:!0}}
     var yt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new rr.Redis({...ts(e),lazyConnect:!0,retryStrategy:null,
     maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:P,commandTimeout:P,sentinelCommandTimeout:P,sentinelRetryStrategy:()=>null,sentinelReconnectStrategy:()=>null}),
     this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),await this.redis.call(e,...t)}catch(n){
     throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(2*P,e))throw new Error("connecting \
     timed out")}explained(e){let n=!tr(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(tr(n))return new ke(n.message);let s=/timed? ?out/i.
-    test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var oa=require("node:crypto");var nr="redis-sentinel:",uh=`${nr}agent:mark`,fh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,oa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
-    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ya=require("node:timers/promises");var ua=require("node:dns/promises");function lf(r){let e=ns(r),t=n=>Number(e.get(n)??-1);return{master:ss(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
+    test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var oa=require("node:crypto");var nr="redis-sentinel:",ph=`${nr}agent:mark`,yh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,oa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
+    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ya=require("node:timers/promises");var ua=require("node:dns/promises");function cf(r){let e=ns(r),t=n=>Number(e.get(n)??-1);return{master:ss(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function cf(r){return H(r)?r.map(e=>ss(ns(e))):[]}function df(r){return(H(r)?r.map(ns):[]).map(t=>({...ss(t),priority:Number(
-    t.get("slave-priority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function rs(r){if(!H(r)||typeof r[0]!=
+    get("role-reported")==="slave"||void 0}}function df(r){return W(r)?r.map(e=>ss(ns(e))):[]}function uf(r){return(W(r)?r.map(ns):[]).map(t=>({...ss(t),priority:Number(
+    t.get("slave-priority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function rs(r){if(!W(r)||typeof r[0]!=
     "string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function sr(r,e,t){let n=d=>r.send(["SENTINEL",d,e],t),s=await Promise.all(
-    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...lf(o),replicas:df(a),
-    otherSentinels:cf(l)}}function ns(r){let e=new Map;if(H(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function ss(r){return{id:r.
+    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...cf(o),replicas:uf(a),
+    otherSentinels:df(l)}}function ns(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function ss(r){return{id:r.
     get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var aa=500;async function la(r,e,t){
     let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-\
     BY-NAME",n],l=await(t?.(i,a,aa)??Xn(o,a,aa)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=rs(l.reply);return f?
-    uf(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function uf(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
-    1e3);if(t.kind==="reply"&&H(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${Se(t)}`}:
-    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>da(n,{...r,password:r.sentinelPassword},s=>pf(s,r.masterName)))),t=await Promise.all(fa({sentinels:e}).
-    map(n=>da(n,r,yf)));return{sentinels:e,servers:await ff(t)}}async function ff(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    ff(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function ff(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
+    1e3);if(t.kind==="reply"&&W(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${Se(t)}`}:
+    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>da(n,{...r,password:r.sentinelPassword},s=>yf(s,r.masterName)))),t=await Promise.all(fa({sentinels:e}).
+    map(n=>da(n,r,hf)));return{sentinels:e,servers:await pf(t)}}async function pf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
     if(!r.some(t))return[...r];let n=await Promise.all(e.map(ca));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await ca(s.view.follows));
-    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ca(r){let{host:e="",port:t=0}=V(r)??{},{address:n}=await(0,ua.lookup)(e).catch(()=>({address:e}));
+    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ca(r){let{host:e="",port:t=0}=j(r)??{},{address:n}=await(0,ua.lookup)(e).catch(()=>({address:e}));
     return w({host:n,port:t})}function M({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=fa(r);if(e.length===0)throw new _(
     "the Sentinels no longer report any server addresses");return e}function fa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(w)??[]);return[...new Set([
-    ...M(r),...e])].map(V).filter(n=>n!==void 0)}async function da(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
-    s).replace(`${n}: `,"")}}}async function pf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
+    ...M(r),...e])].map(j).filter(n=>n!==void 0)}async function da(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
+    s).replace(`${n}: `,"")}}}async function yf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
     r,e,P),t("CKQUORUM",e)]),a=rs(er(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Te(i,r.address);return{...i,
-    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function yf(r){let[e,t]=await Promise.all([r.ask("\
+    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function hf(r){let[e,t]=await Promise.all([r.ask("\
     ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Ve(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?w({host:s,port:i}):
     "",link:a?o:"",online:Jt(l).filter(({state:f})=>n==="master"&&f==="online").map(w),goodReplicas:d===void 0?void 0:Number(d)}}function _e({flags:r}){let e=["s_do\
-    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ha=50,hf=2,mf=1e4,gf=100,Sf=`
+    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ha=50,mf=2,gf=1e4,Sf=100,bf=`
     local key, limit = KEYS[1], 256
     local function read(command, ...) return redis.call(command, key, ...) end
     local kind, length, items = read('TYPE').ok, 0, {}
@@ -3451,75 +3451,75 @@ data:
       end
     end
     return redis.sha1hex(cmsgpack.pack(kind, read('PEXPIRETIME'), length, items))`;async function ma({survey:r,settings:e}){let{compareKeys:t=0}=e,n=await r(),s=J(n),
-    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await W(o,a=>bf(i,a,e,t),{expected:"the same data \
+    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await V(o,a=>kf(i,a,e,t),{expected:"the same data \
     on every server",fix:"check which value is right. If it is the master's, see docs/verification.md#compare-the-data"}),`a sample of up to ${t} keys is equal on t\
-    he master and ${o.length} replicas`}async function bf(r,e,t,n){let[s,i]=[pa(r,t),pa(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of kf(o,n/2)){await Promise.
-    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await Ef(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,gf))} in database ${a} dif\
+    he master and ${o.length} replicas`}async function kf(r,e,t,n){let[s,i]=[pa(r,t),pa(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of _f(o,n/2)){await Promise.
+    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await Rf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,Sf))} in database ${a} dif\
     fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function pa(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:P};
-    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*kf(r,e){let t=ia(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
-    await r.ask("SELECT",String(s));let a=(await(n<=e?_f(r,e):wf(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
-    0,ha)}}}async function _f(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ha));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function wf(r,e){
-    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function Ef(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
-    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await Rf(r,e,a))return a}async function Rf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
-    all([ir(r,t),r.ask("PTTL",t)]);await xf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
-    (s<0||s>=mf)}async function xf(r,e){let t=Zn(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=Zn(
-    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ya.setTimeout)(hf)}throw new _(`${e.address} did not catch up with the master wi\
-    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",Sf,"1",e)}var ga=8379;var Sa=8381;var is=6380,os=6381;var Tf="127.0.2.";function ba(r){return r.replace(/^::ffff:/,"").startsWith(Tf)}function ka(r){return r.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Pf(t("\
-    addr")),field:t}})}function Pf(r){return r.replace(/:\d+$|[[\]]/g,"")}var _a="backup";var wa=20;async function Ra({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${is} for the master and ${os} for replicas`,
+    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*_f(r,e){let t=ia(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
+    await r.ask("SELECT",String(s));let a=(await(n<=e?wf(r,e):Ef(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
+    0,ha)}}}async function wf(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ha));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function Ef(r,e){
+    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function Rf(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
+    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await xf(r,e,a))return a}async function xf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
+    all([ir(r,t),r.ask("PTTL",t)]);await Tf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
+    (s<0||s>=gf)}async function Tf(r,e){let t=Zn(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=Zn(
+    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ya.setTimeout)(mf)}throw new _(`${e.address} did not catch up with the master wi\
+    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",bf,"1",e)}var ga=8379;var Sa=8381;var is=6380,os=6381;var Pf="127.0.2.";function ba(r){return r.replace(/^::ffff:/,"").startsWith(Pf)}function ka(r){return r.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:vf(t("\
+    addr")),field:t}})}function vf(r){return r.replace(/:\d+$|[[\]]/g,"")}var _a="backup";var wa=20;async function Ra({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${is} for the master and ${os} for replicas`,
     fix:"wait until the rolling update to the durable profile has replaced every pod"};return await Pe(t,e,n,async s=>{let i=await sr(s,r.masterName,P);if("kind"in i)
     throw Te(i,s.address);let o=[...i.master.port===is?[]:[i.master],...i.replicas.filter(({port:a})=>a!==os)];return o.length===0?void 0:`${s.address} returns ${I(
-    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function xa({client:r,survey:e,settings:t}){let n=V(M(await e())[0]??"");if(!n)throw new _(
+    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function xa({client:r,survey:e,settings:t}){let n=j(M(await e())[0]??"");if(!n)throw new _(
     "no Sentinel returns a master");return await ie(n,t,async s=>{for(let i=0;i<wa;i++){let o=Number((await Ea(r)).get("master_repl_offset")),a=Jt(await Ea(s)).filter(
     l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new E(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,"check that the \
     master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${wa} test reads returned only after ${t.minReplicas} of the replica\
     s had confirmed the data`}async function Ta({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
-    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=vf(String(await n.
-    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function vf(r){
+    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=Cf(String(await n.
+    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Cf(r){
     let e=ka(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",_a].includes(s("user"))||s("cmd")==="\
     client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ba(n))}async function Ea(r){
     return Ve(String(await r.ask("INFO","replication")))}function Pa(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Cf=1;function Ye(r){return Pa(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Cf)}var or=require("node:http");function va(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
+    rs that generated the manifests.`)}var Af=1;function Ye(r){return Pa(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Af)}var or=require("node:http");function va(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
     (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function as(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
     s)}return Buffer.concat(t).toString()}async function ze(r){return as(await ht((0,or.request)(r)))}var Ca=require("node:timers/promises"),ls=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,Ca.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ls(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,d)}await l.wait(i)}}var Af=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=V(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
-    inel reports a master");return Ke(()=>Of(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function Of(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
+    a)throw f;o?.(f,d)}await l.wait(i)}}var Of=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=j(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
+    inel reports a master");return Ke(()=>Mf(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function Mf(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
     catch(o=>{throw new _(`the agent of the master ${r} does not reply: ${R(o)}`)}),{conditions:n,known:s}=Ye(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
-    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Af.includes(o));if(i.length===0)return"the other pods can repla\
+    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Of.includes(o));if(i.length===0)return"the other pods can repla\
     ce the master";throw new E(`that the master's agent reports "${i.map(({message:o})=>o).join(" ")}"`,"that the other pods can replace the master",`start all pods\
     , and allow traffic between them, including port ${Sa}`)}var Ma=require("node:timers/promises");var Oa={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
     nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeShared:{finding:"error",blocksStart:!0,fix:"Give each Per\
     sistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"error",blocksStart:!0,fix:"Remove `pod.runtimeClass\
     Name`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",fix:"Set `engine` to a tested version: see docs/\
     runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead of a file share: see docs/runbooks.md#redissentin\
-    elhardlinksunsupported"}};var Mf=2e3,If=1e4;async function Ia({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await La(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
-     ${o.host} has no result yet`);return Na(o,a)},t={delayMs:K,timeoutMs:If},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=$a(n);Ba(s.filter(({finding:o})=>o===
+    elhardlinksunsupported"}};var If=2e3,Df=1e4;async function Ia({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await La(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
+     ${o.host} has no result yet`);return Na(o,a)},t={delayMs:K,timeoutMs:Df},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=$a(n);Ba(s.filter(({finding:o})=>o===
     "error"));for(let o of n)if(o.status==="rejected")throw o.reason;let i=`all ${r.length} pods can use their volume, runtime and engine`;return s.length===0?i:`${i}\
     , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function Da({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Ma.setTimeout)(
-    Mf,void 0,{signal:n.signal});let i=r.map(async o=>Na(o,await La(o)));Ba($a(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
+    If,void 0,{signal:n.signal});let i=r.map(async o=>Na(o,await La(o)));Ba($a(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
     race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function La({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
     n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function Na({host:r},{conditions:e=[]}){let t=Oa;return e.flatMap(({type:n,message:s})=>{
     let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function $a(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function Ba(r){if(r.length!==0)throw new E(
-    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var Ua=require("node:crypto"),ja=require("node:tls");async function Fa(r){let{withPassword:e,withoutPassword:t}=await Wa(r);return await W(e,n=>cs(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
-    restart that pod to restore its password, and find the client that removed it"}),await W(t,n=>cs(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
+    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var Ua=require("node:crypto"),ja=require("node:tls");async function Fa(r){let{withPassword:e,withoutPassword:t}=await Wa(r);return await V(e,n=>cs(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    restart that pod to restore its password, and find the client that removed it"}),await V(t,n=>cs(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
     assword",fix:"restart that pod to remove the password, and find the client that set it"}),Va(e.length,t.length)}async function Ha(r){let{withPassword:e,withoutPassword:t}=await Wa(
-    r),n=(0,Ua.randomBytes)(16).toString("hex");return await W(e,s=>cs(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
+    r),n=(0,Ua.randomBytes)(16).toString("hex");return await V(e,s=>cs(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
      if ACL LIST shows 'nopass' for its default user"}),Va(e.length,t.length)}async function Wa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
     i=J(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Va(r,e){if(e===0)return`refus\
     ed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function cs(r,{
     settings:e},t,n){let s=await ie(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} \
-    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Df=864e5;async function Ga({survey:r,settings:e}){let t=[...J(await r()),
-    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await W(t,async a=>{let l=await Lf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
-    Df;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${qa(d)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
+    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Lf=864e5;async function Ga({survey:r,settings:e}){let t=[...J(await r()),
+    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await V(t,async a=>{let l=await Nf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
+    Lf;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${qa(d)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
     days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,ja.checkServerIdentity)(
     o,a)))throw new E(`a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`\
-    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${qa(s)}`}function Lf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
+    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${qa(s)}`}function Nf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
     port:e,tls:t}),o=a=>s(new be(`${w({host:r,port:e})}: ${a}`));i.setTimeout(P,()=>i.destroy(new Error(pt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o(
-    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function qa(r){return new Date(r).toISOString().slice(0,10)}var Ya=require("node:timers/promises");async function za(r,e,t){let n=async s=>{for(;;){let i=await Nf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,Ya.setTimeout)(K,void 0,{signal:t})}};
-    return await W(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function Nf({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
+    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function qa(r){return new Date(r).toISOString().slice(0,10)}var Ya=require("node:timers/promises");async function za(r,e,t){let n=async s=>{for(;;){let i=await $f(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,Ya.setTimeout)(K,void 0,{signal:t})}};
+    return await V(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
+    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function $f({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
 immutable: true
 ---
 apiVersion: v1
@@ -3538,7 +3538,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-ae3b8d60
+  name: company-verify-8eda5fb2
 data:
   verify.cjs.part2: |
     t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return ie(r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l===
@@ -3557,14 +3557,14 @@ data:
     "OK"));if(s.length>0)throw new E(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
     KQUORUM is OK`}function us(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any mo\
-    re");return e}async function Ja({survey:r,settings:e}){let t=await r(),n=$f(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address}\
-     as master, but its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Bf(t,n.address),...t.
-    sentinels.flatMap(({address:o,view:a})=>a?qf(o,a.replicas,s):[])];if(i.length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and \
+    re");return e}async function Ja({survey:r,settings:e}){let t=await r(),n=Bf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address}\
+     as master, but its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...qf(t,n.address),...t.
+    sentinels.flatMap(({address:o,view:a})=>a?Uf(o,a.replicas,s):[])];if(i.length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and \
     no other server`,`run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}\
-    , ${s} linked replicas`}function $f(r){let[e]=M(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no\
-     Sentinel reports a master"}`);return t}function Bf(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s}\
+    , ${s} linked replicas`}function Bf(r){let[e]=M(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no\
+     Sentinel reports a master"}`);return t}function qf(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s}\
     )`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t}\
-     is '${n.link}'`])}function qf(r,e,t){let n=e.filter(s=>_e(s)!=="").map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
+     is '${n.link}'`])}function Uf(r,e,t){let n=e.filter(s=>_e(s)!=="").map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
     length} replicas`,...n]}var ds="replicated by the verification";async function Za(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;
     await e.ask("SET",s,ds);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.now()-o;if(Number(a)!==i)throw new E(`WAIT confirmed a write on only ${a}\
      of the replicas within ${Ie} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let d={expected:"the va\
@@ -3577,15 +3577,15 @@ data:
     replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each s\
     erver`,fix:`if a rolling update is in progress, wait until it has finished. Otherwise, run ${s} on these servers, and find the client that changed the configura\
     tion`};return await Pe(J(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.NaN);
-    if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var dr=require("node:crypto"),Cl=require("node:stream/consumers"),gt=require("node:timers/promises");var fs=require("node:crypto");function Uf(r,e){return(0,fs.createHmac)("sha256",e).update(r).digest("hex")}function nl(r,e,t){return Uf(`switchover ${r} ${e}`,t)}function sl(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var il="/incarnation",ol="x-signature";function jf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&sl(
-    n,s)<=0}function al(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!jf(r)}function ll(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var dr=require("node:crypto"),Cl=require("node:stream/consumers"),gt=require("node:timers/promises");var fs=require("node:crypto");function jf(r,e){return(0,fs.createHmac)("sha256",e).update(r).digest("hex")}function nl(r,e,t){return jf(`switchover ${r} ${e}`,t)}function sl(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var il="/incarnation",ol="x-signature";function Ff(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&sl(
+    n,s)<=0}function al(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Ff(r)}function ll(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
     find((t,n)=>t?.head===n&&e(n))?.head}function cl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Ff=2e3;function dl(r,e,t,n){let{acks:s}=e,i=pl(s,t),o=cl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Hf=2e3;function dl(r,e,t,n){let{acks:s}=e,i=pl(s,t),o=cl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
     function ul(r,{acks:e},t,n){let s=[],i=pl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Ff?s.push({found:`\
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Hf?s.push({found:`\
     no write acknowledged in the last ${yl(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
     e. If the recovery was only slow, raise the drill's 'limit'"}),s}function fl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
@@ -3595,28 +3595,28 @@ data:
     disconnectTimeout:200,retryStrategy:()=>ps,sentinelRetryStrategy:()=>ps,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
     enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READONLY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=R(n)});this.
     redis.on("end",()=>setTimeout(()=>this.reopen(),ps))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
-    closed||this.redis.connect().catch(()=>{})}};var Hf=500,Wf=1800,lr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new ar(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    closed||this.redis.connect().catch(()=>{})}};var Wf=500,Vf=1800,lr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new ar(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
     for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/qs,1e3*n*s/js),o=performance.now();for(let a=0;!this.
     stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,gl.setTimeout)(o-performance.now())}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Wf),a=e.wait(i,Hf).catch(()=>0);try{await o;let l=performance.
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Vf),a=e.wait(i,Wf).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,tr(l)?(this.refused++,this.refusal=R(l)):this.unanswered++}}},
-    ml=500,Sl=1e3;async function bl(r,e){let t=new Map;return await _l(r,e,"MGET",(n,s)=>{let i=H(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function kl(r,e){return _l(r,e,"UNLINK",()=>{})}async function _l(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await la(Vf(r),
+    ml=500,Sl=1e3;async function bl(r,e){let t=new Map;return await _l(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
+    null)}),t}function kl(r,e){return _l(r,e,"UNLINK",()=>{})}async function _l(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await la(Gf(r),
     o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],Sl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
     new Error(Se(f))};try{for(let l=0;l<e.length;l+=ml){let d=e.slice(l,l+ml);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function Vf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=Sl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
+    function Gf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=Sl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
     tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var wl=require("node:http");function El(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[ll(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var Gf=64*1024;async function Rl({host:r,port:e},t){let n=await ht((0,wl.request)({host:r,port:e,path:il,timeout:t})),s=await as(
-    n,Gf);return n.statusCode===200?JSON.parse(s):void 0}function hs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Yf(
-    r,n,e.servers-1)]}function Yf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    allSettled(n).then(()=>t(void 0))})}var Yf=64*1024;async function Rl({host:r,port:e},t){let n=await ht((0,wl.request)({host:r,port:e,path:il,timeout:t})),s=await as(
+    n,Yf);return n.statusCode===200?JSON.parse(s):void 0}function hs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...zf(
+    r,n,e.servers-1)]}function zf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${I(s)})`]}function cr(r,e){let t=M(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>zf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Kf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function zf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Kf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function xl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
     Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:hs(o,r),l=o===void 0||a.length>0?a:cr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
@@ -3628,66 +3628,68 @@ data:
      complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&al(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.source} is complete. The remaining che\
     cks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Al(r,e){let t=await Qf(r,e),n=new Ge,s=new lr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Xf(
-    r,t,s);return await Jf(r,o,s,a)}finally{await s.stop(),await kl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Qf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
-    ({name:i})=>i);if(n.length>0)throw vl(`${I(n)} not healthy`,"Fix these checks first");let s=await Ml(r,G.promotable,Ol(r),e);if(typeof s!="string")return s;throw vl(
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Al(r,e){let t=await Xf(r,e),n=new Ge,s=new lr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Jf(
+    r,t,s);return await Zf(r,o,s,a)}finally{await s.stop(),await kl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Xf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw vl(`${I(n)} not healthy`,"Fix these checks first");let s=await Il(r,G.promotable,Ol(r),e);if(typeof s!="string")return s;throw vl(
     s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function vl(r,e){return new _(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function Xf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
-    began:a},f,y=async h=>{let S=await Ml(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${S}`)};i.start();try{await tp(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),d={...d,...await rp(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=ep(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...Ol(r)(S)]),d={...d,healthyAt:performance.now()},
-    await(0,gt.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},failure:f}}
-    async function Jf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
-    length} writes acknowledged, but not read back to check for losses`;try{a=await bl(r,[...a.keys()]);let f=dl(n,s,a,e.writers);t(f),l=fl(f)}catch(f){o.push(`the \
-    writes could not be read back from a master: ${R(f)}`)}let d=ul(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,l].join(
-    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
-    [...o,l].join("; "));return l}var Zf=1e3;function Ol(r){return e=>{let t=hs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
+    needs full redundancy: ${r}. ${e}`)}async function Jf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
+    began:a},f,y=async h=>{let S=await Il(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${S}`)};i.start();try{await np(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),d={...d,...await sp(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=tp(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>rp(r,o)),await y(S=>[...h(S),...Ol(r)(S)]),d={...d,healthyAt:performance.
+    now()},await(0,gt.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},
+    failure:f}}async function Zf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
+    acks.length} writes acknowledged, but not read back to check for losses`;try{a=await bl(r,[...a.keys()]);let f=dl(n,s,a,e.writers);t(f),l=fl(f)}catch(f){o.push(
+    `the writes could not be read back from a master: ${R(f)}`)}let d=ul(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
+    l].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
+    [...o,l].join("; "));return l}var ep=1e3;function Ol(r){return e=>{let t=hs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${w(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...cr(e,r),...n,
-    ...s]}}function ep(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
-    t ${r}`]}async function Ml(r,e,t,n){let s=Date.now()+Math.max(e,Zf),i=["the first replies"];for(;;){let o=await Z(s-Date.now(),ve(r),n);if(o!==void 0&&(i=t(o)),
-    o!==void 0&&i.length===0)return o;if(Date.now()>=s)return I(i);await mt(Us,s,n)}}async function tp(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
-    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function rp(r,e,t){
+    ...s]}}function tp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
+    t ${r}`]}async function rp({agentPort:r},e){if(r===void 0)return[];let t={host:j(e)?.host??e,port:r},n=await Ml(t);return n?n.isStopping?[`the replacement of th\
+    e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Ml(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Il(r,e,t,n){let s=Date.
+    now()+Math.max(e,ep),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
+    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(Us,s,n)}}async function np(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
+    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function sp(r,e,t){
     let{sentinels:n,servers:s}=await ve(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new _(`the switchover was refused, \
-    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:V(o)?.host??o,port:ga},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),d=(0,dr.randomUUID)(),f=performance.now();await np(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
-    let y=await sp(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
-    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function np({topology:r,password:e="",
+    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:j(o)?.host??o,port:ga},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
+    0)),d=(0,dr.randomUUID)(),f=performance.now();await ip(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
+    let y=await op(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
+    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function ip({topology:r,password:e="",
     tls:t},n,s){let i=JSON.stringify(s),o=(0,dr.createHash)("sha256").update(e).digest("hex"),a={[ol]:nl(r,i,o)},l={method:"POST",path:Ds,headers:a,timeout:P},d=await ht(
-    va({...n,tls:t},l),i),f=await(0,Cl.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function sp(r,e,t){let n=performance.now()+4e4;for(;performance.
-    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let o=(await ze({...r,path:"/status",timeout:P}).then(Ye,()=>{}))?.switchovers?.find(a=>a.id===e);if(o)return o}
-    throw new _(`the agent at ${w(r)} reported no result within ${4e4/1e3} s. It may have been restarted`)}async function Il(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await ip(r,i,n);return a!==
-    void 0&&await op(r,[...e,...yp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>za(r,o,n))),r.
-    drill!==void 0&&i.checked(await ap(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function ip(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
-    l=await Pl(r,e.waiting,o,a);return l!==void 0?l:(s=await xl(r,e.waiting,o,n),`${up(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
-    readiness",()=>Da(r,t,i))),s}async function op(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
-    survey:()=>(o??=Tl(r,a),o)};for(let f of e)t.checked(await lp(f,l,a));let d=await dp(l);d!==void 0&&t.checked(d),s.close()}async function ap(r,e,t,n,s){let i,o=d=>n.
-    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function lp(r,e,t){
+    va({...n,tls:t},l),i),f=await(0,Cl.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function op(r,e,t){let n=performance.now()+4e4;for(;performance.
+    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Ml(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
+    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Dl(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await ap(r,i,n);return a!==
+    void 0&&await lp(r,[...e,...mp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>za(r,o,n))),r.
+    drill!==void 0&&i.checked(await cp(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function ap(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
+    l=await Pl(r,e.waiting,o,a);return l!==void 0?l:(s=await xl(r,e.waiting,o,n),`${pp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
+    readiness",()=>Da(r,t,i))),s}async function lp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
+    survey:()=>(o??=Tl(r,a),o)};for(let f of e)t.checked(await dp(f,l,a));let d=await fp(l);d!==void 0&&t.checked(d),s.close()}async function cp(r,e,t,n,s){let i,o=d=>n.
+    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function dp(r,e,t){
     return St(r.name,async()=>{let n=await Z(wt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new _(`\
-    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),cp);return{name:r,
-    milliseconds:Date.now()-t,...n}}function cp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
-    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function dp({client:r,
+    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),up);return{name:r,
+    milliseconds:Date.now()-t,...n}}function up(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
+    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function fp({client:r,
     keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;let s=await St("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>es(new yt(
-    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function up(r){
+    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function pp(r){
     let e=M(r),t=r.servers.find(({address:n})=>n===e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas lin\
-    ked`}var fp=[{name:"sentinels",run:Ka},{name:"sentinel-mesh",run:Qa},{name:"quorum",run:Xa},{name:"servers",run:Ja},{name:"replication",run:Za},{name:"read-only",
-    run:el},{name:"no-password",run:Fa},{name:"wrong-password",run:Ha},{name:"write-safety",run:rl}],pp=[{name:"relay-addresses",run:Ra},{name:"held-replies",run:xa},
-    {name:"no-bypass",run:Ta}];function yp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...fp,...t?[{name:"failover",run:Aa}]:[],...n?[{name:"r\
-    equirements",run:Ia}]:[],...e?pp:[],...r?[{name:"certificates",run:Ga}]:[],...s?[{name:"data",run:ma}]:[]]}var Dl={healthy:0,unhealthy:1,unknown:2},hp={healthy:"\
-    ok",unhealthy:"FAIL",unknown:"?"};function Ll(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
-    return hr(hp[t],e,t==="unknown"?`unknown: ${o}`:o)}function Nl(r,e="readiness"){return hr("wait",e,r)}function $l(r){let e=t=>r.some(n=>n.verdict===t);return e(
-    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var ms=_s("verify"),Bl=new Date,gs=[],ql=new AbortController,Ss={waiting:(r,e)=>ms({event:"waiting",message:Nl(r,e)}),checked:r=>{gs.push(r),ms({event:"check",message:Ll(
-    r),check:r})}};function Ul(r){process.once("SIGTERM",()=>ql.abort(new Error("the verification was terminated by SIGTERM"))),mp(r).then(e=>process.exit(e))}async function mp(r){
-    let e=null;try{let s=gp();s&&(e=await Il(s,r,Ss,ql.signal))}catch(s){Ss.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=$l(gs),
-    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Dl[t],startedAt:Bl.toISOString(),
-    milliseconds:Date.now()-Bl.getTime(),master:e,checks:gs};return ms({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function gp(){try{return Hs(
-    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)Ss.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Fl="contract",jl="written by the verification",Hl=[{name:"ping",run:_p},{name:"get-missing",run:Sp},{name:"set-get",run:bp},{name:"del-get",run:kp}];Ul(Hl);
-    async function Sp({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
-    async function bp({client:r,keys:e}){let t=e.toWrite(Fl);return Ce("SET",await r.ask("SET",t,jl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),jl),Ce(
-    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function kp({client:r,keys:e}){let t=e.toWrite(
-    Fl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
-    ll"}async function _p({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
+    ked`}var yp=[{name:"sentinels",run:Ka},{name:"sentinel-mesh",run:Qa},{name:"quorum",run:Xa},{name:"servers",run:Ja},{name:"replication",run:Za},{name:"read-only",
+    run:el},{name:"no-password",run:Fa},{name:"wrong-password",run:Ha},{name:"write-safety",run:rl}],hp=[{name:"relay-addresses",run:Ra},{name:"held-replies",run:xa},
+    {name:"no-bypass",run:Ta}];function mp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...yp,...t?[{name:"failover",run:Aa}]:[],...n?[{name:"r\
+    equirements",run:Ia}]:[],...e?hp:[],...r?[{name:"certificates",run:Ga}]:[],...s?[{name:"data",run:ma}]:[]]}var Ll={healthy:0,unhealthy:1,unknown:2},gp={healthy:"\
+    ok",unhealthy:"FAIL",unknown:"?"};function Nl(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
+    return hr(gp[t],e,t==="unknown"?`unknown: ${o}`:o)}function $l(r,e="readiness"){return hr("wait",e,r)}function Bl(r){let e=t=>r.some(n=>n.verdict===t);return e(
+    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var ms=_s("verify"),ql=new Date,gs=[],Ul=new AbortController,Ss={waiting:(r,e)=>ms({event:"waiting",message:$l(r,e)}),checked:r=>{gs.push(r),ms({event:"check",message:Nl(
+    r),check:r})}};function jl(r){process.once("SIGTERM",()=>Ul.abort(new Error("the verification was terminated by SIGTERM"))),Sp(r).then(e=>process.exit(e))}async function Sp(r){
+    let e=null;try{let s=bp();s&&(e=await Dl(s,r,Ss,Ul.signal))}catch(s){Ss.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=Bl(gs),
+    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Ll[t],startedAt:ql.toISOString(),
+    milliseconds:Date.now()-ql.getTime(),master:e,checks:gs};return ms({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function bp(){try{return Hs(
+    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)Ss.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Hl="contract",Fl="written by the verification",Wl=[{name:"ping",run:Ep},{name:"get-missing",run:kp},{name:"set-get",run:_p},{name:"del-get",run:wp}];jl(Wl);
+    async function kp({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
+    async function _p({client:r,keys:e}){let t=e.toWrite(Hl);return Ce("SET",await r.ask("SET",t,Fl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Fl),Ce(
+    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function wp({client:r,keys:e}){let t=e.toWrite(
+    Hl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
+    ll"}async function Ep({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
      ms (found and connected in ${t-e} ms)`}function Ce(r,e,t){if(e!==t)throw new E(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),"check for a renamed comm\
     and, or for another client that writes the same keys")}0&&(module.exports={BASIC_CHECKS});
     // This file contains the following third-party packages.

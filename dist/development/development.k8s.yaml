@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-1dde32d8
+      ConfigMap/development-agent-ac81cacc
       ConfigMap/development-agent-35fbdd75
-      ConfigMap/development-agent-d52feec7
+      ConfigMap/development-agent-422f8782
       ConfigMap/development-config-826b169d
-      ConfigMap/development-verify-3b4d3707
-      ConfigMap/development-verify-ae3b8d60
-      Job.batch/development-verify-2029b3a4
+      ConfigMap/development-verify-7c42efe0
+      ConfigMap/development-verify-8eda5fb2
+      Job.batch/development-verify-267222cd
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-1dde32d8
+                  name: development-agent-ac81cacc
               - configMap:
                   name: development-agent-35fbdd75
               - configMap:
-                  name: development-agent-d52feec7
+                  name: development-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-2029b3a4
+  name: development-verify-267222cd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-17ad6281
+        redis-sentinel.cdk8s.io/verifies: development-8098bb90
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1217,9 +1217,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-3b4d3707
+                  name: development-verify-7c42efe0
               - configMap:
-                  name: development-verify-ae3b8d60
+                  name: development-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-1dde32d8
+      ConfigMap/observed-agent-ac81cacc
       ConfigMap/observed-agent-35fbdd75
-      ConfigMap/observed-agent-d52feec7
+      ConfigMap/observed-agent-422f8782
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-3b4d3707
-      ConfigMap/observed-verify-ae3b8d60
-      Job.batch/observed-verify-acb21c47
+      ConfigMap/observed-verify-7c42efe0
+      ConfigMap/observed-verify-8eda5fb2
+      Job.batch/observed-verify-8285c076
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-1dde32d8
+                  name: observed-agent-ac81cacc
               - configMap:
                   name: observed-agent-35fbdd75
               - configMap:
-                  name: observed-agent-d52feec7
+                  name: observed-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-acb21c47
+  name: observed-verify-8285c076
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-3ac96530 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-8fc60f81 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4809,9 +4809,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-3b4d3707
+                  name: observed-verify-7c42efe0
               - configMap:
-                  name: observed-verify-ae3b8d60
+                  name: observed-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-1dde32d8
+      ConfigMap/production-agent-ac81cacc
       ConfigMap/production-agent-35fbdd75
-      ConfigMap/production-agent-d52feec7
+      ConfigMap/production-agent-422f8782
       ConfigMap/production-config-06ccc8f1
-      ConfigMap/production-verify-3b4d3707
-      ConfigMap/production-verify-ae3b8d60
-      Job.batch/production-verify-5a9338df
+      ConfigMap/production-verify-7c42efe0
+      ConfigMap/production-verify-8eda5fb2
+      Job.batch/production-verify-0a9af80a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-1dde32d8
+                  name: production-agent-ac81cacc
               - configMap:
                   name: production-agent-35fbdd75
               - configMap:
-                  name: production-agent-d52feec7
+                  name: production-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-5a9338df
+  name: production-verify-0a9af80a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-767bdc8e
+        redis-sentinel.cdk8s.io/verifies: production-5643f0b6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1238,9 +1238,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-3b4d3707
+                  name: production-verify-7c42efe0
               - configMap:
-                  name: production-verify-ae3b8d60
+                  name: production-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-1dde32d8
+      ConfigMap/quickstart-agent-ac81cacc
       ConfigMap/quickstart-agent-35fbdd75
-      ConfigMap/quickstart-agent-d52feec7
+      ConfigMap/quickstart-agent-422f8782
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
-      ConfigMap/quickstart-verify-3b4d3707
-      ConfigMap/quickstart-verify-ae3b8d60
+      ConfigMap/quickstart-verify-7c42efe0
+      ConfigMap/quickstart-verify-8eda5fb2
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-b805b222
+      Job.batch/quickstart-verify-4e6f20d8
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-1dde32d8
+                  name: quickstart-agent-ac81cacc
               - configMap:
                   name: quickstart-agent-35fbdd75
               - configMap:
-                  name: quickstart-agent-d52feec7
+                  name: quickstart-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-b805b222
+  name: quickstart-verify-4e6f20d8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-8c29768a
+        redis-sentinel.cdk8s.io/verifies: quickstart-528db78b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1366,9 +1366,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-3b4d3707
+                  name: quickstart-verify-7c42efe0
               - configMap:
-                  name: quickstart-verify-ae3b8d60
+                  name: quickstart-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

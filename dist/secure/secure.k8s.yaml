@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-1dde32d8
+      ConfigMap/secure-agent-ac81cacc
       ConfigMap/secure-agent-35fbdd75
-      ConfigMap/secure-agent-d52feec7
+      ConfigMap/secure-agent-422f8782
       ConfigMap/secure-config-96a3e539
-      ConfigMap/secure-verify-3b4d3707
-      ConfigMap/secure-verify-ae3b8d60
-      Job.batch/secure-verify-9e41fd17
+      ConfigMap/secure-verify-7c42efe0
+      ConfigMap/secure-verify-8eda5fb2
+      Job.batch/secure-verify-5ee39023
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-1dde32d8
+                  name: secure-agent-ac81cacc
               - configMap:
                   name: secure-agent-35fbdd75
               - configMap:
-                  name: secure-agent-d52feec7
+                  name: secure-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-9e41fd17
+  name: secure-verify-5ee39023
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-5877f1bc
+        redis-sentinel.cdk8s.io/verifies: secure-9c2b1838
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1403,9 +1403,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-3b4d3707
+                  name: secure-verify-7c42efe0
               - configMap:
-                  name: secure-verify-ae3b8d60
+                  name: secure-verify-8eda5fb2
         - name: password
           secret:
             defaultMode: 288

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-1dde32d8
+      ConfigMap/shard-a-agent-ac81cacc
       ConfigMap/shard-a-agent-35fbdd75
-      ConfigMap/shard-a-agent-d52feec7
+      ConfigMap/shard-a-agent-422f8782
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-1dde32d8
+                  name: shard-a-agent-ac81cacc
               - configMap:
                   name: shard-a-agent-35fbdd75
               - configMap:
-                  name: shard-a-agent-d52feec7
+                  name: shard-a-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-1dde32d8
+      ConfigMap/shard-b-agent-ac81cacc
       ConfigMap/shard-b-agent-35fbdd75
-      ConfigMap/shard-b-agent-d52feec7
+      ConfigMap/shard-b-agent-422f8782
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-1dde32d8
+                  name: shard-b-agent-ac81cacc
               - configMap:
                   name: shard-b-agent-35fbdd75
               - configMap:
-                  name: shard-b-agent-d52feec7
+                  name: shard-b-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-1dde32d8
+      ConfigMap/shard-c-agent-ac81cacc
       ConfigMap/shard-c-agent-35fbdd75
-      ConfigMap/shard-c-agent-d52feec7
+      ConfigMap/shard-c-agent-422f8782
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-1dde32d8
+                  name: shard-c-agent-ac81cacc
               - configMap:
                   name: shard-c-agent-35fbdd75
               - configMap:
-                  name: shard-c-agent-d52feec7
+                  name: shard-c-agent-422f8782
         - name: auth
           secret:
             defaultMode: 288

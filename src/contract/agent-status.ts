@@ -32,6 +32,8 @@ export interface AgentStatus {
   /** The lag of each other server, if this pod's server is the master. */
   readonly replicaLags?: readonly ReplicaLag[];
   readonly isSwitchingOver?: boolean;
+  /** Whether the pod is being deleted. Its server can remain a healthy replica for seconds after that. */
+  readonly isStopping?: boolean;
   /** The results of the latest switchover requests, newest first. */
   readonly switchovers?: readonly SwitchoverResult[];
   /** Whether the topology has no master, and this agent waits for an election. */

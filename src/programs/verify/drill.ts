@@ -4,7 +4,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseAgentStatus } from '../../contract/agent-status.js';
+import { type AgentStatus, parseAgentStatus } from '../../contract/agent-status.js';
 import { signSwitchover } from '../../contract/order-signature.js';
 import { AGENT_PORT } from '../../contract/ports.js';
 import { SIGNATURE_HEADER } from '../../contract/receiving.js';
@@ -90,7 +90,7 @@ async function underLoad(
   const deadline = began + drill.limitSeconds * 1000;
   let timeline: Omit<DrillTimeline, 'ended'> = { from, began };
   let failure: unknown;
-  const until = async (condition: ReturnType<typeof moved>): Promise<Survey> => {
+  const until = async (condition: Condition | AsyncCondition): Promise<Survey> => {
     const seen = await waitFor(settings, deadline - performance.now(), condition, stop);
     if (typeof seen !== 'string') return seen;
     throw new Unknown(`the drill's limit of ${drill.limitSeconds} s has expired; still waiting for: ${seen}`);
@@ -109,6 +109,7 @@ async function underLoad(
     }
     const hasMoved = moved(from);
     timeline = { ...timeline, to: mastersOf(await until(hasMoved)).find((master) => master !== from) };
+    await until(() => unfinishedDeletion(settings, from));
     await until((seen) => [...hasMoved(seen), ...health(settings)(seen)]);
     timeline = { ...timeline, healthyAt: performance.now() };
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
@@ -164,6 +165,7 @@ const FINAL_POLL_MS = 1000;
  * or an empty list if all are met.
  */
 export type Condition = (survey: Survey) => string[];
+type AsyncCondition = (survey: Survey) => Promise<string[]>;
 
 /**
  * The condition that the topology can survive a failover: all members are up and agree, and every replica can be
@@ -191,22 +193,40 @@ function moved(from: string): Condition {
 }
 
 /**
+ * Describes what is missing if the pod of `server` is being deleted, or its agent has not returned. A deleted master
+ * first becomes a replica, so the topology looks healthy for a moment before that pod stops.
+ */
+async function unfinishedDeletion({ agentPort }: ProgramSettings, server: string): Promise<string[]> {
+  if (agentPort === undefined) return [];
+  const agent = { host: parseAddress(server)?.host ?? server, port: agentPort };
+  const status = await statusOf(agent);
+  if (!status) return [`a reply from the agent at ${formatAddress(agent)}`];
+  return status.isStopping ? [`the replacement of the pod of ${server}`] : [];
+}
+
+function statusOf(agent: Address): Promise<AgentStatus | undefined> {
+  const reply = fetchText({ ...agent, path: '/status', timeout: OPERATION_TIMEOUT_MS });
+  return reply.then(parseAgentStatus, () => undefined);
+}
+
+/**
  * Polls the servers and Sentinels until a condition is met, and returns their state. After the timeout, returns a
  * description of what is still missing instead.
  */
 async function waitFor(
   settings: ProgramSettings,
   milliseconds: number,
-  condition: Condition,
+  condition: Condition | AsyncCondition,
   stop: AbortSignal,
 ): Promise<Survey | string> {
   // Allow time for one survey even if the timeout has already expired, so that the message is specific.
   const deadline = Date.now() + Math.max(milliseconds, FINAL_POLL_MS);
   let lacking = ['the first replies'];
   for (;;) {
-    const survey = await within(deadline - Date.now(), takeSurvey(settings), stop);
-    if (survey !== undefined) lacking = condition(survey);
-    if (survey !== undefined && lacking.length === 0) return survey;
+    const poll = takeSurvey(settings).then(async (survey) => ({ survey, lacking: await condition(survey) }));
+    const seen = await within(deadline - Date.now(), poll, stop);
+    if (seen?.lacking.length === 0) return seen.survey;
+    lacking = seen?.lacking ?? lacking;
     if (Date.now() >= deadline) return listed(lacking);
     await pause(DRILL_POLL_MS, deadline, stop);
   }
@@ -282,9 +302,7 @@ async function awaitResult(agent: Address, id: string, stop: AbortSignal): Promi
   const deadline = performance.now() + SWITCHOVER_RESULT_TIMEOUT_MS;
   while (performance.now() < deadline) {
     await sleep(SWITCHOVER_POLL_MS, undefined, { signal: stop });
-    const reply = fetchText({ ...agent, path: '/status', timeout: OPERATION_TIMEOUT_MS });
-    const status = await reply.then(parseAgentStatus, () => undefined);
-    const result = status?.switchovers?.find((each) => each.id === id);
+    const result = (await statusOf(agent))?.switchovers?.find((each) => each.id === id);
     if (result) return result;
   }
   throw new Unknown(

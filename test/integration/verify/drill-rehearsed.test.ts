@@ -1,6 +1,9 @@
 // @module-tag long
 // Tests drills on a rehearsed topology, with its agents and its verification Job.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { Auth, Drill, Profile, SentinelAuth, Sentinels } from '../../../src/index.js';
@@ -59,6 +62,31 @@ test('a drill is unhealthy if the topology does not recover in time, but deletes
   expect(output).toMatch(/the topology did not recover within 10 s; .*raise the drill's 'limit'/);
   expect(figures).toMatchObject({ lost: 0, healthyMs: null });
   expect(await rehearsal.view.redis(await rehearsal.masterOtherThan(master), 'DBSIZE')).toBe(0);
+});
+
+test('a drill does not count the server of a pod that is being deleted as recovered', async () => {
+  const { rehearsal, master } = await rehearsed({}, Drill.observe({ limit: Duration.seconds(20) }));
+  const verification = verdict(rehearsal);
+  await awaitLog(rehearsal, 'now make the master fail');
+  // This is the preStop hook's request. Without the signals that follow it, the pod stays in that stage of its deletion.
+  writeFileSync(join(rehearsal.container(master, 'agent').plan.env.RUN_DIR ?? '', 'hand-over.asked'), '');
+  const { code, output, figures } = await verification;
+  expect(code, output).toBe(1);
+  expect(output).toContain('still waiting for: the replacement of the pod of');
+  expect(figures).toMatchObject({ lost: 0, healthyMs: null });
+});
+
+test("an observed deletion of the master's pod ends only after that pod is back", async () => {
+  const { rehearsal, master } = await rehearsed({}, Drill.observe());
+  const verification = verdict(rehearsal);
+  await awaitLog(rehearsal, 'now make the master fail');
+  await rehearsal.deletePod(master);
+  const absentMs = 3000;
+  await sleep(absentMs);
+  rehearsal.start([master]);
+  const { code, output, figures } = await verification;
+  expect(code, output).toBe(0);
+  expect(figures?.healthyMs).toBeGreaterThan(absentMs);
 });
 
 test('an observed crash of the master is measured, and loses no confirmed write', async () => {

@@ -106,6 +106,7 @@ export function createEndpoints(
         fenced: memory.saved.fenced,
         replicaLags: memory.lag.replicas.map(({ ordinal, lagMs }) => ({ ordinal, lagMs: Math.round(lagMs) })),
         isSwitchingOver: memory.switchover.current !== undefined,
+        isStopping: observed.stopRequestedAt !== undefined,
         switchovers: memory.switchover.results,
         electedWith: agent.electedWith,
         isCandidate: awaitsElection(memory),
