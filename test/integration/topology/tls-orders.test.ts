@@ -61,13 +61,14 @@ describe.skipIf(!hasOpenssl())('with TLS (needs openssl)', { timeout: 120_000 },
     },
   );
 
-  it('agents agree on the phase with peers that serve only plaintext, but no order is downgraded', async () => {
+  it('no order is downgraded if an agent serves only plaintext', async () => {
     const agent = await patchedAgent({
       source: 'main.ts',
       from: 'agent?.context.tlsStore?.secureContext',
       to: 'undefined',
     });
-    const { order, recorded, trusted } = await receiving(Tls.fromSecret(), agent);
+    // In this step of a transition, the agents still reach each other in plaintext.
+    const { order, recorded, trusted } = await receiving(Tls.fromSecret(undefined, { transition: 'accept' }), agent);
     await expect(order(trusted)).rejects.toThrow();
     expect(recorded()).not.toContain(SIGNATURE_HEADER);
   });
