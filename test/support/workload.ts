@@ -8,6 +8,8 @@ export interface WorkloadOptions {
   readonly seed: number;
   /** Also sets TTLs on hash fields. Source and target must both support them. @default false */
   readonly fieldTtls?: boolean;
+  /** The name of a command that is never sent. */
+  readonly omits?: string;
   /** @default 2000 */
   readonly commandsPerSecond?: number;
 }
@@ -68,7 +70,7 @@ export class Workload {
     const script = ['EVAL', "redis.call('SET', KEYS[1], redis.call('INCR', KEYS[2]), 'PX', 3000)", '2'];
     return [
       ['SELECT', String(draw.integer(0, DATABASES - 1))],
-      ...commands,
+      ...commands.filter(([name]) => name !== this.options.omits),
       ...transaction.map((line) => line.split(' ')),
       [...script, draw.key('string'), draw.key('counter')],
     ];

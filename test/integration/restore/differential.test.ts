@@ -67,9 +67,13 @@ async function expectSameAsReplica(
 describe.skipIf(!hasRclone)('a point-in-time restore of a random workload equals a real replica', () => {
   const long = { timeout: 300_000 };
 
-  it.for(PROGRAMS)('from $name on every engine', long, (from) =>
-    expectSameAsReplica(from, PROGRAMS, 15_000, { seed: 2 }),
-  );
+  it.for(PROGRAMS)('from $name on every engine', long, async (from) => {
+    // Redis 7.4 cannot replay the form in which Redis 8 replicates HINCRBYFLOAT. translation.test.ts tests that refusal.
+    const refusing = PROGRAMS.filter((to) => from.name.startsWith('redis 8.') && to.name.startsWith('redis 7.4.'));
+    const others = PROGRAMS.filter((to) => !refusing.includes(to));
+    await expectSameAsReplica(from, others, 15_000, { seed: 2 });
+    if (refusing.length > 0) await expectSameAsReplica(from, refusing, 15_000, { seed: 2, omits: 'HINCRBYFLOAT' });
+  });
 
   it.for(WITH_FIELD_TTLS)('with field TTLs, from $name on every engine that has them', long, (from) =>
     expectSameAsReplica(from, WITH_FIELD_TTLS, 15_000, { seed: 3, fieldTtls: true }),

@@ -27,6 +27,7 @@ const REDIS_8 = installed('redis', '8.8');
 const VALKEY_9 = installed('valkey', '9.0');
 const VALKEY = installed('valkey', '8.0');
 const WITHOUT_FIELD_TTLS = PROGRAMS.find(({ name }) => /^(redis 7\.[02]|valkey 8)\./.test(name));
+const REDIS_7_4 = PROGRAMS.find(({ name }) => name.startsWith('redis 7.4.'));
 const PAIRS = PROGRAMS.flatMap((from) => PROGRAMS.map((to) => [from.name, to.name, from, to] as const));
 
 async function filledServer(program: Program, withFieldTtls: boolean): Promise<PlainServer> {
@@ -109,6 +110,20 @@ describe.skipIf(!REDIS_8 || !VALKEY_9 || !WITHOUT_FIELD_TTLS)('from Redis 8 to a
     await expect(restored(await backupOf(source), to)).rejects.toThrow(`the key "odd": it ${reason}`);
     await expect(restored(withArchive, to)).rejects.toThrow(/no equivalent of the command \w+ on the key "odd"/);
   });
+
+  it.skipIf(!REDIS_7_4)(
+    "HINCRBYFLOAT in the archive is refused by Redis 7.4, whose HSET removes a field's TTL",
+    async () => {
+      const source = await startServer(REDIS_8);
+      const withArchive = await backupWithWrites(source, () => run(source, 'HINCRBYFLOAT odd a 1.5'));
+      await expect(restored(withArchive, REDIS_7_4)).rejects.toThrow(
+        'no equivalent of the command HSETEX on the key "odd"',
+      );
+      expect(await differences(source.endpoint, (await restored(await backupOf(source), REDIS_7_4)).endpoint)).toEqual(
+        [],
+      );
+    },
+  );
 
   it('rewrites commands that the target lacks, even if they span several frames', async () => {
     const source = await startServer(REDIS_8);
