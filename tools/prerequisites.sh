@@ -1,5 +1,5 @@
 #!/bin/sh
-# Usage: tools/prerequisites.sh [engine|tests|quick|all|machines]
+# Usage: tools/prerequisites.sh [engine|tests|quick|all|machines|without-conda]
 #
 # Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
 # the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
@@ -8,6 +8,7 @@
 # `quick` installs only those with which `npm test` checks the README's promises.
 # `engine` prints `redis` or `valkey`, whichever has a supported version that is installed or can be installed.
 # `machines` installs the Debian packages for the tests with sick disks and bad links (test/support/machines).
+# `without-conda` installs the Debian packages that the checks use if they cannot install their pinned programs.
 #
 # Missing programs are installed with apt-get (as root, or with passwordless sudo) or with brew. If nothing is missing,
 # the script changes nothing. The distribution's packages would start a server on port 6379, so the script prevents
@@ -30,6 +31,13 @@ main() {
   [ -n "$scope" ] || return 0
   if [ "$scope" = machines ]; then
     need_packages gcc libc6-dev libfuse3-dev libnetfilter-queue-dev e2fsprogs nftables iptables
+    return
+  fi
+  if [ "$scope" = without-conda ]; then
+    need_packages redis-server valkey-server ca-certificates
+    # Go downloads the toolchain that a module needs, but Debian 12's default version is too old for that.
+    if is_debian_12; then go=golang-1.23-go; else go=golang-go; fi
+    have go || need_packages "$go"
     return
   fi
   need busybox busybox busybox || say "busybox is missing: its tests fail; install the package busybox"
@@ -155,16 +163,20 @@ apt_install() {
   can_be_root || return 0
   # Always update the package index. An old index may list a version that the mirror no longer has.
   as_root apt-get -qq update >&2 || true
-  if [ "$1" = valkey-server ] && [ "$scope" = all ]; then add_backports; fi
+  case "$scope $1" in 'all valkey-server' | 'without-conda valkey-server' | *golang-1.23-go) add_backports ;; esac
   with_no_services as_root env DEBIAN_FRONTEND=noninteractive \
     apt-get -qq install -y --no-install-recommends "$1" >&2 || true
   # Also prevent the service from starting at boot.
   if have systemctl; then as_root systemctl --quiet disable "$1" >/dev/null 2>&1 || true; fi
 }
 
-# Debian 12 has valkey only in its backports.
+is_debian_12() {
+  grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release
+}
+
+# Debian 12 has Valkey and a recent Go only in its backports.
 add_backports() {
-  grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release || return 0
+  is_debian_12 || return 0
   mirror=$(debian_mirror)
   [ -n "$mirror" ] || return 0
   sources=/etc/apt/sources.list.d/redis-sentinel-backports.sources

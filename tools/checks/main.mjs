@@ -74,7 +74,7 @@ async function main(args) {
   mkdirSync(results, { recursive: true });
   if (values.install) {
     const needs = selected.flatMap((part) => needsOf(part, values.cluster));
-    install(needs, results);
+    install(needs, results, selected.some(isForRelease));
     return 0;
   }
 
@@ -86,13 +86,17 @@ async function main(args) {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, interrupt);
   const filters = args.slice(end + 1);
   // A filtered run proves nothing about the whole part.
-  const isRecorded = filters.length === 0 && (values.record || selected.some(({ group }) => group === 'release'));
+  const isRecorded = filters.length === 0 && (values.record || selected.some(isForRelease));
   const runs = [];
   for (const part of selected.filter((one) => !leftOut.includes(one))) {
     if (isInterrupted) break;
     runs.push(await runPart(part, { cluster: values.cluster, filters, results, isRecorded }));
   }
   return summarize(runs, leftOut, results);
+}
+
+function isForRelease({ group }) {
+  return group === 'release';
 }
 
 function interrupt() {
@@ -119,7 +123,7 @@ async function runPart(part, options) {
   const errors = [];
   let [reported, slack] = [];
   try {
-    const programs = install(needsOf(part, options.cluster), folder);
+    const programs = install(needsOf(part, options.cluster), folder, options.isRecorded || isForRelease(part));
     slack = slackOf(part);
     const env = { ...programs, ...slack, ...part.env, RESULTS: folder, FAILED_LOGS: join(folder, 'logs') };
     for (const [index, step] of part.steps.entries()) {

@@ -1,5 +1,6 @@
 // Installs the programs that the checks need. Engines and tools come from conda-forge in pinned versions, and are kept
-// in the user's cache folder. Programs that conda-forge lacks come from the system's packages.
+// in the user's cache folder. Programs that conda-forge lacks come from the system's packages. Without a conda client,
+// the engines come from there too, except in the release's checks.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -17,6 +18,11 @@ const SYSTEM_VALKEY = '/usr/bin/valkey-server';
 const KUBECTL = 'kubernetes-client=1.34.3';
 const HELM = 'kubernetes-helm=3.19.0';
 const KUBE_SCORE = 'github.com/zegl/kube-score/cmd/kube-score@v1.20.0';
+const RCLONE_VERSION = '1.73.3';
+/** The folder of the Go version that prerequisites.sh installs on Debian 12. */
+const BACKPORTED_GO = '/usr/lib/go-1.23/bin';
+
+const CONDA_CLIENT = ['micromamba', 'mamba', 'conda'].find(isInstalled);
 
 /** What a part can need. Each function installs it if necessary, and adds it to the part's environment. */
 const INSTALLERS = {
@@ -35,7 +41,7 @@ const INSTALLERS = {
     if (existsSync(SYSTEM_VALKEY)) env.ENGINES = [SYSTEM_VALKEY, env.ENGINES].join(delimiter);
   },
   tools(env) {
-    link(env, 'rclone=1.73.3', 'rclone');
+    link(env, `rclone=${RCLONE_VERSION}`, 'rclone');
     link(env, 'actionlint=1.7.12', 'actionlint');
     link(env, 'shellcheck=0.9.0', 'shellcheck');
     link(env, KUBECTL, 'kubectl');
@@ -50,28 +56,40 @@ const INSTALLERS = {
   kind: (env) => link(env, 'kubernetes-kind=0.31.0', 'kind'),
   // conda-forge does not have it. Without Go, its tests are listed as skipped.
   'kube-score'(env) {
-    const folder = join(CACHE, KUBE_SCORE.replace(/.*\//, ''));
-    if (!isInstalled('go')) return;
-    if (!existsSync(join(folder, 'kube-score'))) run('env', `GOBIN=${folder}`, 'go', 'install', KUBE_SCORE);
-    env.PATH = [folder, env.PATH].join(delimiter);
+    if (isInstalled('go')) linkFolder(env, fromGo(KUBE_SCORE), 'kube-score');
   },
   'quick-packages': () => run('sh', 'tools/prerequisites.sh', 'quick'),
   'all-packages': () => run('sh', 'tools/prerequisites.sh', 'all'),
   'machine-packages': () => run('sh', 'tools/prerequisites.sh', 'machines'),
 };
 
+/** The installers that replace those of the same name if there is no conda client. Tests of other tools are skipped. */
+const WITHOUT_CONDA = {
+  engines(env) {
+    console.log("No conda client is on the PATH, so the system's engines replace the pinned ones.");
+    console.log('If they are too old for a test, install micromamba, mamba or conda.');
+    run('sh', 'tools/prerequisites.sh', 'without-conda');
+    for (const prefix of ['redis-', 'valkey-']) linkFolder(env, '/usr/bin', prefix);
+  },
+  'old-redis'() {},
+  // The backup tests need `rclone serve s3`, which Debian's rclone lacks.
+  tools: (env) => linkFolder(env, fromGo(`github.com/rclone/rclone@v${RCLONE_VERSION}`), 'rclone'),
+};
+
 /**
  * Installs programs, and returns the environment in which they come before the system's.
  * @param needs keys of `INSTALLERS`
  * @param folder an existing folder for the links to the programs
+ * @param mustPin whether a missing conda client is an error, instead of a reason to use the system's engines
  */
-export function install(needs, folder) {
+export function install(needs, folder, mustPin) {
   if (!existsSync('node_modules')) run('npm', 'ci', '--no-audit', '--no-fund');
   const bin = mkdtempSync(join(folder, 'bin-'));
   // These variables would replace a pinned program.
   const overrides = { ENGINES: undefined, HELM: undefined, KUBECTL: undefined, RCLONE: undefined };
   const env = { ...process.env, ...overrides, CHECK_BIN: bin, PATH: [bin, process.env.PATH].join(delimiter) };
-  for (const need of new Set(needs)) INSTALLERS[need](env);
+  const installers = CONDA_CLIENT || mustPin ? INSTALLERS : { ...INSTALLERS, ...WITHOUT_CONDA };
+  for (const need of new Set(needs)) installers[need](env);
   return env;
 }
 
@@ -81,7 +99,10 @@ function isInstalled(program) {
 
 /** Puts only the programs that start with `prefix` on the PATH. Valkey's package also has a `redis-server`. */
 function link(env, spec, prefix) {
-  const folder = fromConda(spec);
+  linkFolder(env, fromConda(spec), prefix);
+}
+
+function linkFolder(env, folder, prefix) {
   for (const program of readdirSync(folder).filter((name) => name.startsWith(prefix))) {
     rmSync(join(env.CHECK_BIN, program), { force: true });
     symlinkSync(join(folder, program), join(env.CHECK_BIN, program));
@@ -93,19 +114,40 @@ function fromConda(spec) {
   const prefix = join(CACHE, spec.replace('=', '-'));
   const marker = join(prefix, 'complete');
   if (!existsSync(marker)) {
-    const client = ['micromamba', 'mamba', 'conda'].find(isInstalled);
-    if (!client) {
+    if (!CONDA_CLIENT) {
       throw new Error(
-        `${spec} comes from conda-forge, but no conda client is on the PATH. Install micromamba, mamba or conda. Without one, you can still run 'npm test'.`,
+        `${spec} comes from conda-forge, but no conda client is on the PATH. Install micromamba, mamba or conda.`,
       );
     }
     console.log(`Installing ${spec} in ${prefix}`);
     rmSync(prefix, { recursive: true, force: true });
     mkdirSync(CACHE, { recursive: true });
-    run(client, 'create', '--yes', '--quiet', '--prefix', prefix, '--override-channels', '--channel=conda-forge', spec);
+    run(
+      CONDA_CLIENT,
+      'create',
+      '--yes',
+      '--quiet',
+      '--prefix',
+      prefix,
+      '--override-channels',
+      '--channel=conda-forge',
+      spec,
+    );
     writeFileSync(marker, '');
   }
   return join(prefix, 'bin');
+}
+
+/** Builds a Go program, given as `PACKAGE@VERSION`, into its own folder. Returns that folder. */
+function fromGo(spec) {
+  const name = spec.replace(/.*\//, '');
+  const folder = join(CACHE, name);
+  if (!existsSync(join(folder, name.replace(/@.*/, '')))) {
+    console.log(`Building ${name} in ${folder}`);
+    const path = [process.env.PATH, BACKPORTED_GO].join(delimiter);
+    run('env', `PATH=${path}`, `GOBIN=${folder}`, 'GOTOOLCHAIN=auto', 'CGO_ENABLED=0', 'go', 'install', spec);
+  }
+  return folder;
 }
 
 function run(program, ...args) {
