@@ -20,7 +20,7 @@ import { statusOf } from './support/status.js';
 /** How long the node stays cordoned after the update has begun. With the default grace period, a pod waits only 22 s. */
 const CORDONED_MS = 35_000;
 const ROLLOUT_SECONDS = 300;
-const WARNING = /A\s+rolling\s+update\s+stops\s+cache-2\s+although\s+cache-1\s+is\s+not\s+ready/;
+const WARNING = /A\s+rolling\s+update\s+would\s+stop\s+cache-2\s+although\s+cache-1\s+is\s+not\s+ready/;
 
 const topology = (memory: string) =>
   `profile: strict\nmemory: ${memory}\nspread: required\npod: { terminationGracePeriod: 10m }\nverification: true\n`;
