@@ -476,7 +476,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-ac81cacc
+      ConfigMap/application-agent-706a996d
       ConfigMap/application-agent-35fbdd75
       ConfigMap/application-agent-422f8782
       ConfigMap/application-config-557f5368
@@ -851,7 +851,7 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-ac81cacc
+                  name: application-agent-706a996d
               - configMap:
                   name: application-agent-35fbdd75
               - configMap:

@@ -607,7 +607,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-ac81cacc
+      ConfigMap/cache-agent-706a996d
       ConfigMap/cache-agent-35fbdd75
       ConfigMap/cache-agent-422f8782
       ConfigMap/cache-auth-47b68310
@@ -615,7 +615,7 @@ metadata:
       ConfigMap/cache-verify-7c42efe0
       ConfigMap/cache-verify-8eda5fb2
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-76096961
+      Job.batch/cache-verify-f9da40e4
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,7 +991,7 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-ac81cacc
+                  name: cache-agent-706a996d
               - configMap:
                   name: cache-agent-35fbdd75
               - configMap:
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-76096961
+  name: cache-verify-f9da40e4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-b6792fab
+        redis-sentinel.cdk8s.io/verifies: cache-3e74d225
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -627,7 +627,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-ac81cacc
+      ConfigMap/company-agent-706a996d
       ConfigMap/company-agent-35fbdd75
       ConfigMap/company-agent-422f8782
       ConfigMap/company-auth-47b68310
@@ -635,7 +635,7 @@ metadata:
       ConfigMap/company-verify-7c42efe0
       ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-08c64844
+      Job.batch/company-verify-daf623ec
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,7 +1038,7 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-ac81cacc
+                  name: company-agent-706a996d
               - configMap:
                   name: company-agent-35fbdd75
               - configMap:
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-08c64844
+  name: company-verify-daf623ec
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-6f67a31c
+        redis-sentinel.cdk8s.io/verifies: company-7fff8d9f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-ac81cacc
+      ConfigMap/development-agent-706a996d
       ConfigMap/development-agent-35fbdd75
       ConfigMap/development-agent-422f8782
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-267222cd
+      Job.batch/development-verify-2d69579b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,7 +877,7 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-ac81cacc
+                  name: development-agent-706a996d
               - configMap:
                   name: development-agent-35fbdd75
               - configMap:
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-267222cd
+  name: development-verify-2d69579b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-8098bb90
+        redis-sentinel.cdk8s.io/verifies: development-b34d9901
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

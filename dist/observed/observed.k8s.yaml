@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-ac81cacc
+      ConfigMap/observed-agent-706a996d
       ConfigMap/observed-agent-35fbdd75
       ConfigMap/observed-agent-422f8782
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-7c42efe0
       ConfigMap/observed-verify-8eda5fb2
-      Job.batch/observed-verify-8285c076
+      Job.batch/observed-verify-ad89cf60
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,7 +980,7 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-ac81cacc
+                  name: observed-agent-706a996d
               - configMap:
                   name: observed-agent-35fbdd75
               - configMap:
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-8285c076
+  name: observed-verify-ad89cf60
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-8fc60f81 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-2762b11e observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-ac81cacc
+  name: observed-agent-706a996d
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 23cbd226, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program a98e6b12, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -774,7 +774,8 @@ data:
     `only ${i} bytes of ${this.path} were written`)}async open(){let e=await w.open(this.path,Zo.constants.O_WRONLY|Zo.constants.O_CREAT|Zo.constants.O_DSYNC,432);try{
     return await he((0,ti.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function ym(t){return(0,gm.createHash)("sha256").update(t).digest().subarray(0,
     Jn)}var ri=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=an(this.dataDir);e==="outdated"&&!n&&w.existsSync(r)&&await Ne(r,!1);let s=n&&
-    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ce(this.dataDir,e);s?await J(o,await zs(this.dataDir)):await Ne(o,n),this.cached.set(e,n)}};function Sm(t,e){let n=E(t);if(!n)return;if(n.loading||Ye(t))return!1;if(e)return!0;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??0)>0}var vm="replica-serve-stale-data",wm=`${vm} no`,si=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
+    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ce(this.dataDir,e);s?await J(o,await zs(this.dataDir)):await Ne(o,n),this.cached.set(e,n)}};function Sm(t,e){let n=E(t);if(!n)return;if(Ye(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
+    0)>0}var vm="replica-serve-stale-data",wm=`${vm} no`,si=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
     context,{server:r}=e,s=Sm(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
     mayServe:s},o.ask(["CONFIG","SET",vm,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var bm=require("node:path");var GR=1e3,oi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,bm.join)(this.context.settings.runDir,yu);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \

@@ -610,7 +610,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-ac81cacc
+      ConfigMap/quickstart-agent-706a996d
       ConfigMap/quickstart-agent-35fbdd75
       ConfigMap/quickstart-agent-422f8782
       ConfigMap/quickstart-auth-47b68310
@@ -618,7 +618,7 @@ metadata:
       ConfigMap/quickstart-verify-7c42efe0
       ConfigMap/quickstart-verify-8eda5fb2
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-4e6f20d8
+      Job.batch/quickstart-verify-91de9969
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,7 +997,7 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-ac81cacc
+                  name: quickstart-agent-706a996d
               - configMap:
                   name: quickstart-agent-35fbdd75
               - configMap:
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-4e6f20d8
+  name: quickstart-verify-91de9969
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-528db78b
+        redis-sentinel.cdk8s.io/verifies: quickstart-118762e6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -474,7 +474,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-ac81cacc
+      ConfigMap/shard-a-agent-706a996d
       ConfigMap/shard-a-agent-35fbdd75
       ConfigMap/shard-a-agent-422f8782
       ConfigMap/shard-a-config-d55ac8c5
@@ -848,7 +848,7 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-ac81cacc
+                  name: shard-a-agent-706a996d
               - configMap:
                   name: shard-a-agent-35fbdd75
               - configMap:
@@ -1484,7 +1484,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-ac81cacc
+      ConfigMap/shard-b-agent-706a996d
       ConfigMap/shard-b-agent-35fbdd75
       ConfigMap/shard-b-agent-422f8782
       ConfigMap/shard-b-config-d55ac8c5
@@ -1858,7 +1858,7 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-ac81cacc
+                  name: shard-b-agent-706a996d
               - configMap:
                   name: shard-b-agent-35fbdd75
               - configMap:
@@ -2494,7 +2494,7 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-ac81cacc
+      ConfigMap/shard-c-agent-706a996d
       ConfigMap/shard-c-agent-35fbdd75
       ConfigMap/shard-c-agent-422f8782
       ConfigMap/shard-c-config-d55ac8c5
@@ -2868,7 +2868,7 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-ac81cacc
+                  name: shard-c-agent-706a996d
               - configMap:
                   name: shard-c-agent-35fbdd75
               - configMap:

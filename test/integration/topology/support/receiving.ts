@@ -1,6 +1,7 @@
 import { expect, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
+import type { EngineKind } from '../../../../src/contract/engine/engine.js';
 import { keysIn, parseInfo } from '../../../../src/redis/info.js';
 import { RECEIVING, sendOrder, untilPhase } from '../../../support/feeder-client.js';
 import { PlainServer, PROGRAMS, type Program } from '../../mover/support/plain-server.js';
@@ -17,9 +18,13 @@ export async function receivingRehearsal(props: RedisSentinelProps = {}, context
 }
 
 /** Starts a plain server that acts as the feeder. It sends no PINGs, so its offset only changes with writes. */
-export async function startFeeder({ endpoints }: Rehearsal, config: readonly string[] = []): Promise<PlainServer> {
+export async function startFeeder(
+  { endpoints }: Rehearsal,
+  config: readonly string[] = [],
+  engine: EngineKind = 'redis',
+): Promise<PlainServer> {
   const options = { password: endpoints.password, config: ['--repl-ping-replica-period', '3600', ...config] };
-  const feeder = await PlainServer.start(PROGRAMS[0] as Program, options);
+  const feeder = await PlainServer.start(PROGRAMS.find(({ name }) => name.startsWith(engine)) as Program, options);
   onTestFinished(() => feeder.remove());
   return feeder;
 }

@@ -14,9 +14,12 @@ import { runningInfo } from '../../state/views.js';
 export function mayServeReads(observed: ObservedState, isElected: boolean): boolean | undefined {
   const info = runningInfo(observed);
   if (!info) return undefined;
-  // A full sync that fails to load leaves the server empty.
-  if (info.loading || hasDiscardedData(observed)) return false;
+  if (hasDiscardedData(observed)) return false;
+  // A loading head must reply LOADING to its replicas. After MASTERDOWN, they fall back to SYNC, which succeeds if the load
+  // has just ended. Such a replica never acknowledges a write. SYNC cannot be denied, because Valkey's second channel uses it.
   if (isElected) return true;
+  // A full sync that fails to load leaves the server empty.
+  if (info.loading) return false;
   const hasSynced = info.streamOffset !== undefined;
   if (isWritable(observed)) return hasSynced && !info.syncing;
   // A standby cannot sync while the other site is down, so it serves the data that it has loaded from its volume.
