@@ -72,13 +72,13 @@ async function main(args) {
 
   const results = resolve(values.results ?? mkdtempSync(join(tmpdir(), 'checks-')));
   mkdirSync(results, { recursive: true });
+  const leftOut = selected.filter((part) => part.onCluster && !values.cluster);
   if (values.install) {
-    const needs = selected.flatMap((part) => needsOf(part, values.cluster));
+    const needs = selected.filter((part) => !leftOut.includes(part)).flatMap((part) => needsOf(part, values.cluster));
     install(needs, results, selected.some(isForRelease));
     return 0;
   }
 
-  const leftOut = selected.filter((part) => part.onCluster && !values.cluster);
   // Only a pull request may pass without a cluster, because its workflow runs the remaining parts.
   const required = leftOut.find(({ name, group }) => group === 'release' || names.includes(name));
   if (required) throw new Error(`The part ${required.name} needs a cluster. Add '--cluster kind', or see --help.`);
