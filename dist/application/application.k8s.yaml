@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-706a996d
-      ConfigMap/application-agent-35fbdd75
-      ConfigMap/application-agent-422f8782
+      ConfigMap/application-agent-9f4a992b
+      ConfigMap/application-agent-4a5a022b
+      ConfigMap/application-agent-9e11c95a
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-706a996d
+                  name: application-agent-9f4a992b
               - configMap:
-                  name: application-agent-35fbdd75
+                  name: application-agent-4a5a022b
               - configMap:
-                  name: application-agent-422f8782
+                  name: application-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288

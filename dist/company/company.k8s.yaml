@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-706a996d
-      ConfigMap/company-agent-35fbdd75
-      ConfigMap/company-agent-422f8782
+      ConfigMap/company-agent-9f4a992b
+      ConfigMap/company-agent-4a5a022b
+      ConfigMap/company-agent-9e11c95a
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-7c42efe0
       ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-daf623ec
+      Job.batch/company-verify-03e43702
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-706a996d
+                  name: company-agent-9f4a992b
               - configMap:
-                  name: company-agent-35fbdd75
+                  name: company-agent-4a5a022b
               - configMap:
-                  name: company-agent-422f8782
+                  name: company-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-daf623ec
+  name: company-verify-03e43702
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-7fff8d9f
+        redis-sentinel.cdk8s.io/verifies: company-da2a4f13
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-706a996d
-      ConfigMap/development-agent-35fbdd75
-      ConfigMap/development-agent-422f8782
+      ConfigMap/development-agent-9f4a992b
+      ConfigMap/development-agent-4a5a022b
+      ConfigMap/development-agent-9e11c95a
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-2d69579b
+      Job.batch/development-verify-85b1d23b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-706a996d
+                  name: development-agent-9f4a992b
               - configMap:
-                  name: development-agent-35fbdd75
+                  name: development-agent-4a5a022b
               - configMap:
-                  name: development-agent-422f8782
+                  name: development-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-2d69579b
+  name: development-verify-85b1d23b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-b34d9901
+        redis-sentinel.cdk8s.io/verifies: development-25e2b006
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-706a996d
-      ConfigMap/production-agent-35fbdd75
-      ConfigMap/production-agent-422f8782
+      ConfigMap/production-agent-9f4a992b
+      ConfigMap/production-agent-4a5a022b
+      ConfigMap/production-agent-9e11c95a
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-7c42efe0
       ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-300d5342
+      Job.batch/production-verify-cba85c14
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-706a996d
+                  name: production-agent-9f4a992b
               - configMap:
-                  name: production-agent-35fbdd75
+                  name: production-agent-4a5a022b
               - configMap:
-                  name: production-agent-422f8782
+                  name: production-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-300d5342
+  name: production-verify-cba85c14
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-ff73e886
+        redis-sentinel.cdk8s.io/verifies: production-bc9ad1de
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

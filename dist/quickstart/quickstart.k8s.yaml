@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-706a996d
-      ConfigMap/quickstart-agent-35fbdd75
-      ConfigMap/quickstart-agent-422f8782
+      ConfigMap/quickstart-agent-9f4a992b
+      ConfigMap/quickstart-agent-4a5a022b
+      ConfigMap/quickstart-agent-9e11c95a
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-7c42efe0
       ConfigMap/quickstart-verify-8eda5fb2
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-91de9969
+      Job.batch/quickstart-verify-17fbe63d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-706a996d
+                  name: quickstart-agent-9f4a992b
               - configMap:
-                  name: quickstart-agent-35fbdd75
+                  name: quickstart-agent-4a5a022b
               - configMap:
-                  name: quickstart-agent-422f8782
+                  name: quickstart-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-91de9969
+  name: quickstart-verify-17fbe63d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-118762e6
+        redis-sentinel.cdk8s.io/verifies: quickstart-2984378d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-706a996d
-      ConfigMap/shard-a-agent-35fbdd75
-      ConfigMap/shard-a-agent-422f8782
+      ConfigMap/shard-a-agent-9f4a992b
+      ConfigMap/shard-a-agent-4a5a022b
+      ConfigMap/shard-a-agent-9e11c95a
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-706a996d
+                  name: shard-a-agent-9f4a992b
               - configMap:
-                  name: shard-a-agent-35fbdd75
+                  name: shard-a-agent-4a5a022b
               - configMap:
-                  name: shard-a-agent-422f8782
+                  name: shard-a-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-706a996d
-      ConfigMap/shard-b-agent-35fbdd75
-      ConfigMap/shard-b-agent-422f8782
+      ConfigMap/shard-b-agent-9f4a992b
+      ConfigMap/shard-b-agent-4a5a022b
+      ConfigMap/shard-b-agent-9e11c95a
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-706a996d
+                  name: shard-b-agent-9f4a992b
               - configMap:
-                  name: shard-b-agent-35fbdd75
+                  name: shard-b-agent-4a5a022b
               - configMap:
-                  name: shard-b-agent-422f8782
+                  name: shard-b-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-706a996d
-      ConfigMap/shard-c-agent-35fbdd75
-      ConfigMap/shard-c-agent-422f8782
+      ConfigMap/shard-c-agent-9f4a992b
+      ConfigMap/shard-c-agent-4a5a022b
+      ConfigMap/shard-c-agent-9e11c95a
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-706a996d
+                  name: shard-c-agent-9f4a992b
               - configMap:
-                  name: shard-c-agent-35fbdd75
+                  name: shard-c-agent-4a5a022b
               - configMap:
-                  name: shard-c-agent-422f8782
+                  name: shard-c-agent-9e11c95a
         - name: auth
           secret:
             defaultMode: 288

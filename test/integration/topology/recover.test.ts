@@ -103,6 +103,26 @@ it.each([
   },
 );
 
+it('restores a kept copy on a replica whose agent started while the other Sentinels were down', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const pod = rehearsal.servers.find((one) => one !== master) ?? '';
+  const others = rehearsal.servers.filter((one) => one !== pod).map((one) => rehearsal.container(one, 'sentinel'));
+  await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
+  await rehearsal.view.redis(pod, 'SAVE');
+  copyFileSync(onVolume(rehearsal, pod, 'redis/dump.rdb'), onVolume(rehearsal, pod, 'redis/replaced-old.rdb'));
+  await Promise.all([...others, rehearsal.container(pod, 'agent')].map((container) => container.terminate(0)));
+  rehearsal.container(pod, 'agent').start();
+  await rehearsal.until(() => rehearsal.ready(pod), 'the agent does not start');
+  // The agent stops polling the other Sentinels once its server has been a healthy replica for a moment.
+  await sleep(3000);
+  for (const sentinel of others) sentinel.start();
+  await rehearsal.healthy();
+
+  const restore = ['recover', 'cache', '--restore', `${pod}/replaced-old.rdb`, '--yes'];
+  const { stdout, stderr } = await commandFor(rehearsal).run(restore);
+  expect(stdout, stderr).toContain(`${pod} was elected with 100 keys`);
+});
+
 it('admits a new volume while another pod is missing', TIMEOUT, async () => {
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
   const { run } = commandFor(rehearsal);

@@ -42,8 +42,7 @@ export async function choose(settings: AgentSettings, seen: string, options: Rea
   const { own, known, isWritable, isCandidate } = agent;
   const { state, data } = await describeVolume(settings, agent, options);
   if (state !== seen) throw refusal('the data or the set of running pods has changed. Run the command again.');
-  const hasMaster = reportsOf(agent).some(({ isLeading, term }) => isLeading && term.isWritable);
-  if (isWritable && !isCandidate && (hasMaster || known.server.state !== 'waiting'))
+  if (isWritable && !isCandidate && (hasMaster(agent) || known.server.state !== 'waiting'))
     throw refusal("this server is not waiting for a master. Run 'cdkrs status'.");
   const problem = !data && own && whyNotForce(own, reportsOf(agent).slice(1), true);
   if (problem) throw new Error(`Nothing was done. ${problem}`);
@@ -105,13 +104,21 @@ function masterAfter(agent: LocalAgent, epoch: number): number | undefined {
   return terms.find((term) => term.isWritable && term.epoch > epoch && term.master !== undefined)?.master;
 }
 
+function hasMaster(agent: LocalAgent): boolean {
+  return reportsOf(agent).some(({ isLeading, term }) => isLeading && term.isWritable);
+}
+
 /** Returns this agent's report, followed by those of the same topology. */
 function reportsOf({ own, peers }: LocalAgent): AgentReport[] {
   return own ? [own, ...peers.filter((peer) => isRelated(peer, own.term.lineage))] : [];
 }
 
 /** Throws if no election can succeed now. The request would otherwise take effect later. */
-function checkMajority({ known: { plan, sentinels }, peers, isWritable }: LocalAgent): void {
+function checkMajority(agent: LocalAgent): void {
+  const { known, peers, isWritable } = agent;
+  const { plan, sentinels } = known;
+  // An agent polls the other Sentinels only while it has no master, so only the agents' reports are current otherwise.
+  if (hasMaster(agent) && peers.length + 1 > plan.servers.length / 2) return;
   const replying = Object.values(sentinels).filter(({ contact }) => contact === 'answered');
   const [count, all, name] = isWritable
     ? [replying.length, plan.sentinels.length, 'Sentinels']
