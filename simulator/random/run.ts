@@ -229,11 +229,16 @@ function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault
   return missing.acknowledged.length;
 }
 
-/** Returns each server's data: from its memory if it is running, and otherwise from its volume. */
+/**
+ * Returns each server's data: from its memory if it is running, and otherwise from its volume. A server that has
+ * started without loading its append-only file has both copies, until it overwrites that file.
+ */
 function copiesOf({ servers, pods }: World): Dataset[] {
-  return servers.map((server) => {
+  return servers.flatMap((server) => {
     const { aof, damaged } = (pods[server.host] as SimulatedPod).volume;
-    return server.alive && !server.loading ? server.dataset : (!damaged && aof?.written) || NO_DATA;
+    const onVolume = (!damaged && aof?.written) || NO_DATA;
+    if (!server.alive || server.loading) return [onVolume];
+    return server.file.isSkipped ? [server.dataset, onVolume] : [server.dataset];
   });
 }
 
