@@ -194,6 +194,26 @@ describe('salvage', () => {
     expect(readdirSync(files.dir)).toContainEqual(expect.stringMatching(/\.damaged$|^replaced-/));
   });
 
+  // Regression test: a file that ended nine bytes after a key, the size of a dump's trailer, was reported as complete.
+  it('counts the missing keys wherever a truncation splits a record', async () => {
+    const { base, folder } = await written();
+    const middle = Math.floor(statSync(base).size / 2);
+    for (let size = middle; size > middle - 40; size--) {
+      truncateSync(base, size);
+      const { report } = await planSalvage({ format: 'append-only', path: folder }, undefined, false);
+      const [, readable, missing] = /(\d+) keys are readable\. MISSING: (\d+) keys/.exec(report.join('\n')) ?? [];
+      expect(Number(readable) + Number(missing), report.join('\n')).toBe(1000);
+    }
+  });
+
+  it('keeps all keys of a base file with a changed value, and reports the change', async () => {
+    const files = await written();
+    overwrite(files.base, readFileSync(files.base).indexOf('key:500'), Buffer.from('K'));
+    const { report, keys } = await salvaged(files);
+    expect(keys).toBe(1001);
+    expect(report).toContain('all 1000 keys are readable. ALTERED');
+  });
+
   it.each([
     [false, 1003],
     [true, 1001],

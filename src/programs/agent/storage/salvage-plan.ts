@@ -87,14 +87,13 @@ async function salvageBase(path: string | undefined): Promise<SalvagedFile & { r
       unreadableBytes: 0,
     };
   const content = readChunks(path, { start: 0, end: await sizeWithoutZeros(path) });
-  const { end, keys, announcedKeys } = await findReadablePart(content, size);
+  const { end, keys, announcedKeys, isWholeDump } = await findReadablePart(content, size);
   if (keys === 0) return { pieces: emptyDump(), report: [`${name}: MISSING: all keys.`] };
   // A checksum of zero turns the server's check off.
   const trailer = Buffer.concat([Buffer.of(OPCODE.end), Buffer.alloc(CHECKSUM_BYTES)]);
-  const finding =
-    end + trailer.length === size
-      ? `all ${keys} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`
-      : `${keys} keys are readable. MISSING: ${announcedKeys - keys} keys, and all databases after byte ${end}.`;
+  const finding = isWholeDump
+    ? `all ${keys} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`
+    : `${keys} keys are readable. MISSING: ${announcedKeys - keys} keys, and all databases after byte ${end}.`;
   // A truncated file does not show its original size.
   const unreadableBytes = Math.max(
     size - end - trailer.length,

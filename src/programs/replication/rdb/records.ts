@@ -259,6 +259,8 @@ export interface ReadablePart {
   readonly keys: number;
   /** The number of keys that the dump announces for the databases that begin in this part. */
   readonly announcedKeys: number;
+  /** Whether the dump can be parsed up to its end marker, and has a whole checksum after that. */
+  readonly isWholeDump?: boolean;
 }
 
 /** A reader that decompresses the strings that it skips, because a server exits at one that it cannot decompress. */
@@ -290,7 +292,9 @@ export async function findReadablePart(dump: AsyncIterable<Buffer>, size: number
         part = { end: reader.position, keys: part.keys + 1, announcedKeys };
       }
     }
-    if (size - reader.position > 1 + CHECKSUM_BYTES) throw new MalformedData('the end marker is not at the end');
+    const checksumBytes = size - reader.position - 1;
+    if (checksumBytes > CHECKSUM_BYTES) throw new MalformedData('the end marker is not at the end');
+    part = { ...part, isWholeDump: checksumBytes === CHECKSUM_BYTES };
   }
   const reading = readDump();
   try {
