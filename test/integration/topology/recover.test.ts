@@ -123,6 +123,24 @@ it('restores a kept copy on a replica whose agent started while the other Sentin
   expect(stdout, stderr).toContain(`${pod} was elected with 100 keys`);
 });
 
+it('refuses a restore at once if the master runs without a majority of the Sentinels', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const pod = rehearsal.servers.find((one) => one !== master) ?? '';
+  await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
+  await rehearsal.view.redis(pod, 'SAVE');
+  copyFileSync(onVolume(rehearsal, pod, 'redis/dump.rdb'), onVolume(rehearsal, pod, 'redis/replaced-old.rdb'));
+  await addKeys(rehearsal, master, 'new', 50, rehearsal.servers);
+  const others = rehearsal.servers.filter((one) => one !== pod).map((one) => rehearsal.container(one, 'sentinel'));
+  await Promise.all(others.map((sentinel) => sentinel.terminate(0)));
+
+  const restore = ['recover', 'cache', '--restore', `${pod}/replaced-old.rdb`, '--yes'];
+  expect(await commandFor(rehearsal).run(restore)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('only 1 of 3 Sentinels reply'),
+  });
+  expect(await keysOnServers(rehearsal)).toEqual([150, 150, 150]);
+});
+
 it('admits a new volume while another pod is missing', TIMEOUT, async () => {
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
   const { run } = commandFor(rehearsal);

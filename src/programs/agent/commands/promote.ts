@@ -9,6 +9,7 @@ import { remove, replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { whyNotForce } from '../election/decide/forced-promotion.js';
 import { overridePath, storeOverride } from '../election/override-request.js';
+import { countReplyingSentinels } from '../health/connections.js';
 import { isRelated } from '../protocol/rules.js';
 import type { AgentReport } from '../state/observed-state.js';
 import type { SalvagePlan } from '../storage/salvage-plan.js';
@@ -71,7 +72,7 @@ async function requestOverride(
   const isOpen = () => existsSync(overridePath(runDir));
   if (isOpen()) throw refusal(PENDING);
   if (agent.own?.server === 'recovering') await admit(settings);
-  else checkMajority(agent);
+  else await checkMajority(settings, agent);
   const epoch = Math.max(0, ...reportsOf(agent).map(({ term }) => term.epoch));
   await (copy ? stageCopy(settings, copy, epoch) : removeStagedFiles(dataDir));
   const situation = {
@@ -114,14 +115,13 @@ function reportsOf({ own, peers }: LocalAgent): AgentReport[] {
 }
 
 /** Throws if no election can succeed now. The request would otherwise take effect later. */
-function checkMajority(agent: LocalAgent): void {
-  const { known, peers, isWritable } = agent;
-  const { plan, sentinels } = known;
-  // An agent polls the other Sentinels only while it has no master, so only the agents' reports are current otherwise.
-  if (hasMaster(agent) && peers.length + 1 > plan.servers.length / 2) return;
-  const replying = Object.values(sentinels).filter(({ contact }) => contact === 'answered');
+async function checkMajority(
+  settings: AgentSettings,
+  { known: { plan }, peers, isWritable }: LocalAgent,
+): Promise<void> {
+  // The running agent's view may be old, because it polls the other Sentinels only while it has no master.
   const [count, all, name] = isWritable
-    ? [replying.length, plan.sentinels.length, 'Sentinels']
+    ? [await countReplyingSentinels(settings), plan.sentinels.length, 'Sentinels']
     : [peers.length + 1, plan.servers.length, 'agents'];
   if (count > all / 2) return;
   throw refusal(
@@ -166,7 +166,7 @@ export async function endImport(settings: AgentSettings, acceptsIncomplete: bool
     const problem = load.problem === undefined ? '' : ` (${load.problem})`;
     throw refusal(`the copy of ${load.source} is incomplete${problem}. Add --incomplete to use the partial data.`);
   }
-  checkMajority(agent);
+  await checkMajority(settings, agent);
   await endWait(settings, ({ incarnation }) => incarnation?.phase !== 'receiving');
 }
 

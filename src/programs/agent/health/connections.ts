@@ -56,6 +56,15 @@ export async function testConnections(settings: AgentSettings, services: readonl
   ]);
 }
 
+/** Counts the topology's Sentinels that reply on a new connection. A refused login counts as a reply. */
+export async function countReplyingSentinels(settings: AgentSettings): Promise<number> {
+  const tls = tlsOptions(settings);
+  const ping = (host: string) =>
+    ask({ host, port: settings.sentinelPort, tls }, ['PING'], CONNECTION_TEST_TIMEOUT_MS, AGENT_LIMITS);
+  const outcomes = await Promise.all(settings.sentinels.map(ping));
+  return outcomes.filter(({ kind }) => kind === 'reply' || kind === 'denied').length;
+}
+
 function resultOf(host: string, port: number, outcome: Outcome): ConnectionTest {
   const service = isIP(host) === 0 ? host.replace(/\..*/, '') : host;
   const awaitsSync = outcome.kind === 'busy' && outcome.message.startsWith('MASTERDOWN');
