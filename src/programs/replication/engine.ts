@@ -34,6 +34,10 @@ export class Untranslatable extends Error {
  */
 export const RDB_VERSION = { fork: 11, valkey: 80 } as const;
 
+/**
+ * The formats of each release, newest first. The sources are `rdb.h` of 7.0, 7.2 and 7.4, and dumps from Redis 8.6.3
+ * and 8.8.0. Format 13 first appeared in 8.6 (redis/redis#14819).
+ */
 const FORMATS = {
   redis: [
     { since: '8.8', rdbVersion: 14, newestType: TYPE.stream5, hasFieldTtls: true },
@@ -47,6 +51,8 @@ const FORMATS = {
     { since: '7.2', rdbVersion: RDB_VERSION.fork, newestType: TYPE.stream3, hasFieldTtls: false },
   ],
 };
+/** The first releases whose formats `FORMATS` may not describe. */
+const UNKNOWN_SINCE = { redis: '8.9', valkey: '10.0' };
 const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
 
 /**
@@ -65,11 +71,19 @@ export function releaseOf(redisVersion: string, valkeyVersion?: string): EngineR
  */
 export function engineOf(info: Info): RunningEngine {
   const release = releaseOf(info.get('redis_version') ?? '0.0', info.get('valkey_version'));
-  const { rdbVersion, newestType, hasFieldTtls } =
-    FORMATS[release.family].find(({ since }) => isAtLeast(release, since)) ?? OLDEST_FORMAT;
+  const { rdbVersion, newestType, hasFieldTtls } = formatOf(release);
   // Valkey lists its built-in scripting engine as a module.
   const modules = (info.get('modules') ?? '').split(',').filter((name) => name !== '' && name !== 'lua');
   return { ...release, modules, rdbVersion, newestType, hasFieldTtls };
+}
+
+function formatOf(release: EngineRelease) {
+  return FORMATS[release.family].find(({ since }) => isAtLeast(release, since)) ?? OLDEST_FORMAT;
+}
+
+/** Returns the newest RDB version that a release can load, or infinity if the release is too new to be known. */
+export function newestRdbVersion(release: EngineRelease): number {
+  return isAtLeast(release, UNKNOWN_SINCE[release.family]) ? Number.POSITIVE_INFINITY : formatOf(release).rdbVersion;
 }
 
 /**
