@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-9f4a992b
-      ConfigMap/application-agent-4a5a022b
-      ConfigMap/application-agent-9e11c95a
+      ConfigMap/application-agent-18e622b7
+      ConfigMap/application-agent-0dfa1cdc
+      ConfigMap/application-agent-0d960771
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-9f4a992b
+                  name: application-agent-18e622b7
               - configMap:
-                  name: application-agent-4a5a022b
+                  name: application-agent-0dfa1cdc
               - configMap:
-                  name: application-agent-9e11c95a
+                  name: application-agent-0d960771
         - name: auth
           secret:
             defaultMode: 288

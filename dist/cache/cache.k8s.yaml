@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-9f4a992b
-      ConfigMap/cache-agent-4a5a022b
-      ConfigMap/cache-agent-9e11c95a
+      ConfigMap/cache-agent-18e622b7
+      ConfigMap/cache-agent-0dfa1cdc
+      ConfigMap/cache-agent-0d960771
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-7c42efe0
       ConfigMap/cache-verify-8eda5fb2
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-67c80493
+      Job.batch/cache-verify-02f0c8c9
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-9f4a992b
+                  name: cache-agent-18e622b7
               - configMap:
-                  name: cache-agent-4a5a022b
+                  name: cache-agent-0dfa1cdc
               - configMap:
-                  name: cache-agent-9e11c95a
+                  name: cache-agent-0d960771
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-67c80493
+  name: cache-verify-02f0c8c9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-52620d6d
+        redis-sentinel.cdk8s.io/verifies: cache-fd2612f8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-9f4a992b
-      ConfigMap/development-agent-4a5a022b
-      ConfigMap/development-agent-9e11c95a
+      ConfigMap/development-agent-18e622b7
+      ConfigMap/development-agent-0dfa1cdc
+      ConfigMap/development-agent-0d960771
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-85b1d23b
+      Job.batch/development-verify-cdbc0ce5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-9f4a992b
+                  name: development-agent-18e622b7
               - configMap:
-                  name: development-agent-4a5a022b
+                  name: development-agent-0dfa1cdc
               - configMap:
-                  name: development-agent-9e11c95a
+                  name: development-agent-0d960771
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-85b1d23b
+  name: development-verify-cdbc0ce5
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-25e2b006
+        redis-sentinel.cdk8s.io/verifies: development-577dbde3
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

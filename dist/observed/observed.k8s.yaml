@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-9f4a992b
-      ConfigMap/observed-agent-4a5a022b
-      ConfigMap/observed-agent-9e11c95a
+      ConfigMap/observed-agent-18e622b7
+      ConfigMap/observed-agent-0dfa1cdc
+      ConfigMap/observed-agent-0d960771
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-7c42efe0
       ConfigMap/observed-verify-8eda5fb2
-      Job.batch/observed-verify-d448dbdb
+      Job.batch/observed-verify-c177edf3
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-9f4a992b
+                  name: observed-agent-18e622b7
               - configMap:
-                  name: observed-agent-4a5a022b
+                  name: observed-agent-0dfa1cdc
               - configMap:
-                  name: observed-agent-9e11c95a
+                  name: observed-agent-0d960771
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-d448dbdb
+  name: observed-verify-c177edf3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-7c5eb60b observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-c7fd4b1d observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-9f4a992b
-      ConfigMap/production-agent-4a5a022b
-      ConfigMap/production-agent-9e11c95a
+      ConfigMap/production-agent-18e622b7
+      ConfigMap/production-agent-0dfa1cdc
+      ConfigMap/production-agent-0d960771
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-7c42efe0
       ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-cba85c14
+      Job.batch/production-verify-18b74f23
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-9f4a992b
+                  name: production-agent-18e622b7
               - configMap:
-                  name: production-agent-4a5a022b
+                  name: production-agent-0dfa1cdc
               - configMap:
-                  name: production-agent-9e11c95a
+                  name: production-agent-0d960771
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-cba85c14
+  name: production-verify-18b74f23
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-bc9ad1de
+        redis-sentinel.cdk8s.io/verifies: production-8b275fb6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -17,7 +17,14 @@ import type { ReplicaLogin } from './decide/replica-login.js';
 /** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
 const LOCAL_USER = 'agent:local';
 const LOCAL_PERMISSIONS = '-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client';
-const REPLICA_PERMISSIONS = ['+ping', '+psync', '+sync', '+replconf'];
+/**
+ * A replica falls back to SYNC after an unexpected reply to PSYNC, and then has a wrong offset until its next full sync.
+ * If SYNC is denied, it retries PSYNC instead. Valkey needs SYNC for dual-channel replication.
+ */
+const REPLICA_PERMISSIONS = {
+  redis: ['+ping', '+psync', '+replconf'],
+  valkey: ['+ping', '+psync', '+sync', '+replconf'],
+};
 /** A user that no master has. Detaching the replica instead would not last, because the Sentinels undo that. */
 const HELD_USER = 'replica:backing-off';
 const PASSWORD_FILE = 'local-password';
@@ -145,7 +152,7 @@ export class RoleChanger {
       one === undefined ? [] : [one, derivedPassword(one, 'replication')],
     );
     const logins = passwords.length > 0 ? passwords.map((one) => `#${hashOf(one)}`) : ['nopass'];
-    return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS];
+    return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS[this.context.settings.engine]];
   }
 
   /** @param skipsRejected see `Role`. The setting is sent first, so that it applies before the server gets a new master. */

@@ -15,8 +15,8 @@ export function mayServeReads(observed: ObservedState, isElected: boolean): bool
   const info = runningInfo(observed);
   if (!info) return undefined;
   if (hasDiscardedData(observed)) return false;
-  // A loading head must reply LOADING to its replicas. After MASTERDOWN, they fall back to SYNC, which succeeds if the load
-  // has just ended. Such a replica never acknowledges a write. SYNC cannot be denied, because Valkey's second channel uses it.
+  // A loading head must reply LOADING to its replicas. After MASTERDOWN, they would fall back to SYNC, which Valkey
+  // allows, and which leaves them with a wrong offset.
   if (isElected) return true;
   // A full sync that fails to load leaves the server empty.
   if (info.loading) return false;
