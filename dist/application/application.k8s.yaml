@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-18e622b7
-      ConfigMap/application-agent-0dfa1cdc
-      ConfigMap/application-agent-0d960771
+      ConfigMap/application-agent-8893df55
+      ConfigMap/application-agent-44ac6604
+      ConfigMap/application-agent-6a04c989
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-18e622b7
+                  name: application-agent-8893df55
               - configMap:
-                  name: application-agent-0dfa1cdc
+                  name: application-agent-44ac6604
               - configMap:
-                  name: application-agent-0d960771
+                  name: application-agent-6a04c989
         - name: auth
           secret:
             defaultMode: 288

@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-18e622b7
-      ConfigMap/cache-agent-0dfa1cdc
-      ConfigMap/cache-agent-0d960771
+      ConfigMap/cache-agent-8893df55
+      ConfigMap/cache-agent-44ac6604
+      ConfigMap/cache-agent-6a04c989
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-7c42efe0
       ConfigMap/cache-verify-8eda5fb2
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-02f0c8c9
+      Job.batch/cache-verify-d59227aa
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-18e622b7
+                  name: cache-agent-8893df55
               - configMap:
-                  name: cache-agent-0dfa1cdc
+                  name: cache-agent-44ac6604
               - configMap:
-                  name: cache-agent-0d960771
+                  name: cache-agent-6a04c989
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-02f0c8c9
+  name: cache-verify-d59227aa
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-fd2612f8
+        redis-sentinel.cdk8s.io/verifies: cache-b49c0a5f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-18e622b7
-      ConfigMap/company-agent-0dfa1cdc
-      ConfigMap/company-agent-0d960771
+      ConfigMap/company-agent-8893df55
+      ConfigMap/company-agent-44ac6604
+      ConfigMap/company-agent-6a04c989
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-7c42efe0
       ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-66f8df90
+      Job.batch/company-verify-9e576e1a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-18e622b7
+                  name: company-agent-8893df55
               - configMap:
-                  name: company-agent-0dfa1cdc
+                  name: company-agent-44ac6604
               - configMap:
-                  name: company-agent-0d960771
+                  name: company-agent-6a04c989
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-66f8df90
+  name: company-verify-9e576e1a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-b3ea7135
+        redis-sentinel.cdk8s.io/verifies: company-a6fb8198
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-18e622b7
-      ConfigMap/development-agent-0dfa1cdc
-      ConfigMap/development-agent-0d960771
+      ConfigMap/development-agent-8893df55
+      ConfigMap/development-agent-44ac6604
+      ConfigMap/development-agent-6a04c989
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-cdbc0ce5
+      Job.batch/development-verify-c3c81aa9
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-18e622b7
+                  name: development-agent-8893df55
               - configMap:
-                  name: development-agent-0dfa1cdc
+                  name: development-agent-44ac6604
               - configMap:
-                  name: development-agent-0d960771
+                  name: development-agent-6a04c989
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-cdbc0ce5
+  name: development-verify-c3c81aa9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-577dbde3
+        redis-sentinel.cdk8s.io/verifies: development-07a12027
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-18e622b7
-      ConfigMap/production-agent-0dfa1cdc
-      ConfigMap/production-agent-0d960771
+      ConfigMap/production-agent-8893df55
+      ConfigMap/production-agent-44ac6604
+      ConfigMap/production-agent-6a04c989
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-7c42efe0
       ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-18b74f23
+      Job.batch/production-verify-e369bdc4
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-18e622b7
+                  name: production-agent-8893df55
               - configMap:
-                  name: production-agent-0dfa1cdc
+                  name: production-agent-44ac6604
               - configMap:
-                  name: production-agent-0d960771
+                  name: production-agent-6a04c989
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-18b74f23
+  name: production-verify-e369bdc4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-8b275fb6
+        redis-sentinel.cdk8s.io/verifies: production-653a1972
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

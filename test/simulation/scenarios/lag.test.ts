@@ -150,6 +150,25 @@ it.each([3, 30, 300])('without flow control, a deletion loses nothing on a link 
   }),
 );
 
+// Regression test: the wait ended between the master's return and its promise, and a lagging replica was elected.
+it.each<SettingOptions>([
+  { profile: 'default' },
+  { profile: 'default', servers: 5 },
+  { profile: 'strict', flowControl: false },
+])('a deleted master that returns at the end of the wait for it keeps its last writes (%o)', (options) =>
+  forEachSeed(options, (topology) => {
+    const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / 300);
+    topology.run(2000);
+    // The new pod needs up to 3 s to report, and an election starts about 2 s later.
+    topology.delete(0, topology.world.setting.policy.whenAbandonedAfter - 3500);
+    topology.until('the pod is gone', () => topology.pod(0).state === 'gone');
+    topology.run(6000);
+    heal();
+    topology.becomesHealthy();
+    expect(topology.lost.acknowledged).toBe(0);
+  }),
+);
+
 it.each<[string, SettingOptions, string | undefined, (topology: SimulatedTopology) => unknown]>([
   ["the master's agent port is blocked", { profile: 'strict' }, 'TooFewAgents', (one) => one.blockPort(0, 'agent')],
   [

@@ -32,6 +32,8 @@ export interface SelectionInput {
   readonly prompt?: readonly number[];
   /** The time since which the servers have been sealed. */
   readonly since: number;
+  /** Whether this agent has opened the ballot so recently that reachable agents may not have promised yet. */
+  readonly isNewBallot?: boolean;
 }
 
 /** The promises so far, of which at least one is from a candidate. */
@@ -70,12 +72,12 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | `cache`: no server has data | Choose an empty server once all have promised, or else after 30 s, unless a silent server's Sentinel replies |
  */
 export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
-  const { plan, now } = observed;
-  const { promises, own, since } = input;
+  const { plan } = observed;
+  const { promises, own } = input;
   const usable = rank(input);
   const requested = selectRequested(observed, own, usable);
   if (requested) return requested;
-  const ranked = now - since < plan.whenAbandonedAfter ? withLastWrites(usable, [own, ...promises]) : usable;
+  const ranked = awaitsLastWrites(observed, input) ? withLastWrites(usable, [own, ...promises]) : usable;
 
   const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
   const missing = [...Array(length).keys()].filter((ordinal) => !promises.some((one) => one.ordinal === ordinal));
@@ -90,6 +92,17 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const waitsFor = wasInSync(best) ? undefined : whyWaitAfterOutage(observed, tally, needsProof);
   if (waitsFor) return { waitsFor };
   return needsProof ? selectWithProof(tally) : selectBestEffort(observed, tally);
+}
+
+/**
+ * Whether a candidate needs the last writes of a master that has stopped without a switchover.
+ *
+ * Invariant: the timeout gives up only on a master that is absent. One that has returned gets its chance to promise.
+ */
+function awaitsLastWrites(observed: ObservedState, { own, since, isNewBallot }: SelectionInput): boolean {
+  if (observed.now - since < observed.plan.whenAbandonedAfter) return true;
+  const { master } = own.term;
+  return isNewBallot === true && master !== undefined && conditionOf(observed, own, master) === 'stopped';
 }
 
 /** The safety check of `strict` and `durable` (rule 3). It depends on no timer, and not on the order of the ranking. */
