@@ -1,6 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { MIN_FREE_VOLUME_SHARE } from '../../src/contract/conditions.js';
 import { leakedProcesses } from './leaked-processes.js';
 
 /**
@@ -14,6 +15,7 @@ export default function setup(): (() => Promise<void>) | undefined {
   const folder = mkdtempSync(join(tmpdir(), 'tests-'));
   process.env.TEST_RUN_FOLDER = folder;
   process.env.TMPDIR = folder;
+  warnIfNearlyFull(folder);
   return async () => {
     const left = await leakedProcesses(folder);
     for (const { pid } of left) process.kill(pid, 'SIGKILL');
@@ -26,4 +28,13 @@ export default function setup(): (() => Promise<void>) | undefined {
     process.exitCode = 1;
     throw new Error(`left behind by the tests:\n${left.map(({ pid, command }) => `  ${pid} ${command}`).join('\n')}`);
   };
+}
+
+function warnIfNearlyFull(folder: string): void {
+  const { bavail, blocks } = statfsSync(folder);
+  if (bavail >= MIN_FREE_VOLUME_SHARE * blocks) return;
+  console.warn(
+    `Less than ${100 * MIN_FREE_VOLUME_SHARE}% of the disk with ${folder} is free. The agents will report their volumes as ` +
+      'nearly full, which fails some tests. Free space, or set TMPDIR to a folder on another disk.',
+  );
 }

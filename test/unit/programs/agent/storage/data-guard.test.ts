@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import fs from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ancestryOf, isInherited } from '../../../../../src/programs/agent/protocol/ancestry.js';
 import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
 import type { Term } from '../../../../../src/programs/agent/protocol/state.js';
@@ -56,6 +58,17 @@ it.each<[string, Position, Term, boolean]>([
 });
 
 describe('the guard of a replica', () => {
+  // The guard deletes covered copies from a nearly full volume, so the host's free space must not decide these tests.
+  beforeEach(async () => {
+    const real = await fs.statfs('.');
+    const statfs = vi.spyOn(fs, 'statfs').mockResolvedValue({ ...real, bavail: real.blocks });
+    syncBuiltinESMExports();
+    return () => {
+      statfs.mockRestore();
+      syncBuiltinESMExports();
+    };
+  });
+
   const FILES = aofWith(markAt(10));
   const copiesIn = (dir: string) => readdirSync(join(dir, 'redis')).filter((name) => KEPT_COPY.test(name));
   const contentOf = (dir: string, folder: string) =>
@@ -91,12 +104,14 @@ describe('the guard of a replica', () => {
         .advance(2000)
         .askAll();
       observed = { ...running.observed(), agents, data, epochRecord: record };
-      await vi.waitFor(() => {
+      const isHeldAndLabelled = () => {
         observed = { ...observed, now: observed.now + 1000 };
         guard.review();
         expect(readdirSync(join(dir, 'redis/held'))).toContain(files.base);
         expect(copiesIn(dir).join()).not.toContain('uncompared');
-      });
+      };
+      // The guard waits for several fsyncs, which take longer than the default of 1 s on a busy disk.
+      await vi.waitFor(isHeldAndLabelled, { timeout: 30_000 });
     };
     return { guard, replaceFiles, start: () => guard.aroundStart(undefined, async () => {}) };
   }
