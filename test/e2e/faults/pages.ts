@@ -121,7 +121,7 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
     `# Records: the fault suite with ${profile}`,
     '',
     '`npm run docs` generates this page from `bench/records/report.json`.',
-    '[How it is tested](../../evidence.md#the-fault-suite) explains the method, the columns and the missed goals.',
+    '[How it is tested](../../evidence.md#the-fault-suite) explains the method, the columns and the slow trials.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,
     '',
