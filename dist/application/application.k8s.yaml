@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-8893df55
-      ConfigMap/application-agent-44ac6604
-      ConfigMap/application-agent-6a04c989
+      ConfigMap/application-agent-1d0733f1
+      ConfigMap/application-agent-84bba4ac
+      ConfigMap/application-agent-4b181660
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-8893df55
+                  name: application-agent-1d0733f1
               - configMap:
-                  name: application-agent-44ac6604
+                  name: application-agent-84bba4ac
               - configMap:
-                  name: application-agent-6a04c989
+                  name: application-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288

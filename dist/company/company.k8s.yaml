@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-8893df55
-      ConfigMap/company-agent-44ac6604
-      ConfigMap/company-agent-6a04c989
+      ConfigMap/company-agent-1d0733f1
+      ConfigMap/company-agent-84bba4ac
+      ConfigMap/company-agent-4b181660
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-7c42efe0
       ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-9e576e1a
+      Job.batch/company-verify-1edcf803
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-8893df55
+                  name: company-agent-1d0733f1
               - configMap:
-                  name: company-agent-44ac6604
+                  name: company-agent-84bba4ac
               - configMap:
-                  name: company-agent-6a04c989
+                  name: company-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-9e576e1a
+  name: company-verify-1edcf803
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-a6fb8198
+        redis-sentinel.cdk8s.io/verifies: company-03d32b74
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-8893df55
-      ConfigMap/development-agent-44ac6604
-      ConfigMap/development-agent-6a04c989
+      ConfigMap/development-agent-1d0733f1
+      ConfigMap/development-agent-84bba4ac
+      ConfigMap/development-agent-4b181660
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-c3c81aa9
+      Job.batch/development-verify-b73c77ae
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-8893df55
+                  name: development-agent-1d0733f1
               - configMap:
-                  name: development-agent-44ac6604
+                  name: development-agent-84bba4ac
               - configMap:
-                  name: development-agent-6a04c989
+                  name: development-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-c3c81aa9
+  name: development-verify-b73c77ae
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-07a12027
+        redis-sentinel.cdk8s.io/verifies: development-e89fc37f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-8893df55
-      ConfigMap/production-agent-44ac6604
-      ConfigMap/production-agent-6a04c989
+      ConfigMap/production-agent-1d0733f1
+      ConfigMap/production-agent-84bba4ac
+      ConfigMap/production-agent-4b181660
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-7c42efe0
       ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-e369bdc4
+      Job.batch/production-verify-8ea1a22b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-8893df55
+                  name: production-agent-1d0733f1
               - configMap:
-                  name: production-agent-44ac6604
+                  name: production-agent-84bba4ac
               - configMap:
-                  name: production-agent-6a04c989
+                  name: production-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-e369bdc4
+  name: production-verify-8ea1a22b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-653a1972
+        redis-sentinel.cdk8s.io/verifies: production-2563d699
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

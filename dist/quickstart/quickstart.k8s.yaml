@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-8893df55
-      ConfigMap/quickstart-agent-44ac6604
-      ConfigMap/quickstart-agent-6a04c989
+      ConfigMap/quickstart-agent-1d0733f1
+      ConfigMap/quickstart-agent-84bba4ac
+      ConfigMap/quickstart-agent-4b181660
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-7c42efe0
       ConfigMap/quickstart-verify-8eda5fb2
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-5492dfc8
+      Job.batch/quickstart-verify-b28669a8
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-8893df55
+                  name: quickstart-agent-1d0733f1
               - configMap:
-                  name: quickstart-agent-44ac6604
+                  name: quickstart-agent-84bba4ac
               - configMap:
-                  name: quickstart-agent-6a04c989
+                  name: quickstart-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-5492dfc8
+  name: quickstart-verify-b28669a8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-e7a89866
+        redis-sentinel.cdk8s.io/verifies: quickstart-6805514d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-8893df55
-      ConfigMap/secure-agent-44ac6604
-      ConfigMap/secure-agent-6a04c989
+      ConfigMap/secure-agent-1d0733f1
+      ConfigMap/secure-agent-84bba4ac
+      ConfigMap/secure-agent-4b181660
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-7c42efe0
       ConfigMap/secure-verify-8eda5fb2
-      Job.batch/secure-verify-232e46c8
+      Job.batch/secure-verify-f43c7745
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-8893df55
+                  name: secure-agent-1d0733f1
               - configMap:
-                  name: secure-agent-44ac6604
+                  name: secure-agent-84bba4ac
               - configMap:
-                  name: secure-agent-6a04c989
+                  name: secure-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-232e46c8
+  name: secure-verify-f43c7745
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-4e0af4ad
+        redis-sentinel.cdk8s.io/verifies: secure-db6033d1
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

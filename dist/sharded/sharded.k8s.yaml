@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-8893df55
-      ConfigMap/shard-a-agent-44ac6604
-      ConfigMap/shard-a-agent-6a04c989
+      ConfigMap/shard-a-agent-1d0733f1
+      ConfigMap/shard-a-agent-84bba4ac
+      ConfigMap/shard-a-agent-4b181660
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-8893df55
+                  name: shard-a-agent-1d0733f1
               - configMap:
-                  name: shard-a-agent-44ac6604
+                  name: shard-a-agent-84bba4ac
               - configMap:
-                  name: shard-a-agent-6a04c989
+                  name: shard-a-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-8893df55
-      ConfigMap/shard-b-agent-44ac6604
-      ConfigMap/shard-b-agent-6a04c989
+      ConfigMap/shard-b-agent-1d0733f1
+      ConfigMap/shard-b-agent-84bba4ac
+      ConfigMap/shard-b-agent-4b181660
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-8893df55
+                  name: shard-b-agent-1d0733f1
               - configMap:
-                  name: shard-b-agent-44ac6604
+                  name: shard-b-agent-84bba4ac
               - configMap:
-                  name: shard-b-agent-6a04c989
+                  name: shard-b-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-8893df55
-      ConfigMap/shard-c-agent-44ac6604
-      ConfigMap/shard-c-agent-6a04c989
+      ConfigMap/shard-c-agent-1d0733f1
+      ConfigMap/shard-c-agent-84bba4ac
+      ConfigMap/shard-c-agent-4b181660
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-8893df55
+                  name: shard-c-agent-1d0733f1
               - configMap:
-                  name: shard-c-agent-44ac6604
+                  name: shard-c-agent-84bba4ac
               - configMap:
-                  name: shard-c-agent-6a04c989
+                  name: shard-c-agent-4b181660
         - name: auth
           secret:
             defaultMode: 288

@@ -24,8 +24,8 @@ const STALLED_ELECTION_MS = 1500;
 const WINNER_TIMEOUT_MS = { running: 3000, stopped: 30_000, loading: 600_000 };
 /** A server that takes longer than this to promise may be overloaded. */
 const PROMPT_PROMISE_MS = 200;
-/** How long a new ballot waits for a better candidate's promise. It is below `STALLED_ELECTION_MS`. */
-const NEW_BALLOT_MS = 1200;
+/** How long the other servers get to prove their positions before a suspect is chosen. It is below `STALLED_ELECTION_MS`. */
+const SUSPECT_WAIT_MS = 1200;
 const VOTE_RETRY_MS = 300;
 /** How long the Sentinels' votes stay valid if the Sentinels may promote. It is the shortest `failoverTimeout`. */
 const VOTES_VALID_MS = 3000;
@@ -157,7 +157,6 @@ function withoutMaster(
     preferred: election?.preferred,
     prompt: election?.prompt,
     since: memory.sealedSince,
-    isNewBallot: election !== undefined && observed.now - election.openedAt < NEW_BALLOT_MS,
   };
   const hasValidVotes = election !== undefined && mayChoose(observed, own, election);
   if (election && ballot.coordinator === observed.agentId && hasValidVotes) {
@@ -237,7 +236,7 @@ function choose(
   { epoch, suspects, openedAt }: Election,
   { choice, isCertain }: Extract<Selection, { choice: Choice }>,
 ): Step<FailoverState> {
-  if (suspects?.includes(choice.master) && observed.now - openedAt < NEW_BALLOT_MS)
+  if (suspects?.includes(choice.master) && observed.now - openedAt < SUSPECT_WAIT_MS)
     return idle({ failover: memory }, `waiting for an alternative to server ${choice.master}`);
   const fields = {
     to: addressOf(observed, choice.master),

@@ -32,8 +32,6 @@ export interface SelectionInput {
   readonly prompt?: readonly number[];
   /** The time since which the servers have been sealed. */
   readonly since: number;
-  /** Whether this agent has opened the ballot so recently that reachable agents may not have promised yet. */
-  readonly isNewBallot?: boolean;
 }
 
 /** The promises so far, of which at least one is from a candidate. */
@@ -59,7 +57,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | Condition | Action |
  * |---|---|
  * | An operator has chosen a server with `recover` | Choose that server, or wait for its agent to do so |
- * | Not `durable`: the master has stopped after a failed switchover, and no other server has its last writes | Wait up to 2 min for that master |
+ * | Not `durable`: the master has stopped after a failed switchover, and no other server has its last writes | Wait up to 2 min for that master to return, and up to 2 more for its promise |
  * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
  * | All servers have restarted, and the [rule for a full outage](#after-a-full-outage) requires a wait | Wait |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
@@ -97,12 +95,13 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
 /**
  * Whether a candidate needs the last writes of a master that has stopped without a switchover.
  *
- * Invariant: the timeout gives up only on a master that is absent. One that has returned gets its chance to promise.
+ * Invariant: the timeout gives up only on a master that is absent or cannot write a promise. A master that has returned
+ * gets the whole timeout again. Without that second deadline, an agent that never promises would block all elections.
  */
-function awaitsLastWrites(observed: ObservedState, { own, since, isNewBallot }: SelectionInput): boolean {
-  if (observed.now - since < observed.plan.whenAbandonedAfter) return true;
-  const { master } = own.term;
-  return isNewBallot === true && master !== undefined && conditionOf(observed, own, master) === 'stopped';
+function awaitsLastWrites(observed: ObservedState, { own, since }: SelectionInput): boolean {
+  const master = own.term.master === own.ordinal ? own : recentReport(observed, own.term.master);
+  const canPromise = master !== undefined && master.server !== 'recovering' && !hasSickDisk(master);
+  return observed.now - since < observed.plan.whenAbandonedAfter * (canPromise ? 2 : 1);
 }
 
 /** The safety check of `strict` and `durable` (rule 3). It depends on no timer, and not on the order of the ranking. */

@@ -68,6 +68,28 @@ it.each<[string, Partial<Election>, string]>([
   expect(outcomeOf(false, election)).toMatch(outcome);
 });
 
+// The scene's timeout for a missing master is 30 s.
+it.each<[string, number, Partial<AgentReport> | undefined, string]>([
+  ['is absent', 29_000, undefined, 'waiting for server 0'],
+  ['is absent', 31_000, undefined, 'proves 1'],
+  ['has returned', 31_000, { server: 'stopped' }, 'waiting for server 0'],
+  ['has returned', 59_000, { server: 'stopped' }, 'waiting for server 0'],
+  ['has returned without its server', 31_000, { server: 'down' }, 'waiting for server 0'],
+  ['has returned, and never promises', 61_000, { server: 'stopped' }, 'proves 1'],
+  ['has returned with a new volume', 31_000, { server: 'recovering' }, 'proves 1'],
+  [
+    'has returned with a failed disk',
+    31_000,
+    { server: 'stopped', disk: { latencyMs: 1, hasFailed: true } },
+    'proves 1',
+  ],
+])('a master that has stopped with unreplicated writes %s, after %i ms', (_, afterMs, master, outcome) => {
+  const replication = { epoch: 5, lagging: [], unpromotable: [], stoppedAt: AHEAD.stream };
+  const agents: Election['agents'] = master ? { 0: master, 1: { replication } } : { 1: { replication } };
+  const servers = { 1: {}, 2: {} };
+  expect(outcomeOf(false, { promised: [NONE, BEHIND, BEHIND], agents, servers, afterMs })).toMatch(outcome);
+});
+
 it.each<[string, Partial<Election>, string]>([
   ['waits, because the voting pod may have a new volume', {}, 'servers 0 and 2 may have newer data'],
   ['stops waiting', LATE, 'guesses 1'],
