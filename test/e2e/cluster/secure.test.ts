@@ -6,6 +6,7 @@ import { clientLabels } from '../../../src/contract/names.js';
 import { EXPORTER_PORT } from '../../../src/contract/ports.js';
 import { encode } from '../../../src/redis/encode.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';
+import { admitApiServer } from './support/api-server.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { Shell } from './support/documented.js';
@@ -22,6 +23,7 @@ it('dist/secure starts and passes the verification with hostnames and an ACL use
   onTestFinished(() => withUsers.delete());
   await withDiagnostics([withUsers], async () => {
     await withUsers.apply();
+    await admitApiServer(withUsers.kubectl, EXPORTER_PORT);
     await withUsers.ready(START_LIMIT);
     await withUsers.verified(START_LIMIT);
     await tellsOf(withUsers);

@@ -1,11 +1,13 @@
 // A platform team's route: its own cdk8s project, a wrapper, a namespace with rules, and on-call staff who may only read.
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { AGENT_PORT } from '../../../src/contract/ports.js';
 import { sha256 } from '../../../src/contract/release.js';
 import { BLOCKS, read } from '../../repository/docs/support/pages.js';
 import type { Shell as Project } from '../../support/shell.js';
 import { diagnose, workspace } from './examples/support.js';
 import { CPU_QUOTA } from './support/admission.js';
+import { admitApiServer } from './support/api-server.js';
 import {
   buildProgramsImage,
   canBuildImages,
@@ -18,6 +20,7 @@ import { Shell } from './support/documented.js';
 import { commandOf, within } from './support/environment.js';
 import { SIGKILL } from './support/faults.js';
 import { markAsLoaded } from './support/images.js';
+import { Kubectl } from './support/kubectl.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 
@@ -72,6 +75,7 @@ async function expectFailover(topology: Deployment, shell: Shell): Promise<void>
 }
 
 async function expectReadOnlyStatus(shell: Shell): Promise<void> {
+  await admitApiServer(new Kubectl(shell.namespace), AGENT_PORT);
   const role = BLOCKS.find(({ text }) => text.includes('name: redis-status'))?.text ?? '';
   shell.write({ 'role.yaml': role.replaceAll('production', 'company') });
   await shell.must(`kubectl apply -f role.yaml && kubectl create rolebinding on-call --role=redis-status --user=on-call

@@ -10,6 +10,11 @@ export KUBECONFIG FAULTS="$here/node-faults.sh"
 
 trap 'kind delete cluster --name redis-tests; rm -f "$KUBECONFIG"' EXIT
 kind create cluster --config "$here/cluster.yaml" --wait 5m
+# The tests' deadlines leave no time for a node to pull an image.
+images=$(sed -n "s/^  [a-z]*: '\(.*\)',$/\1/p" "$here/../../../src/contract/versions/images.ts")
+for node in $(kind get nodes --name redis-tests); do
+  for image in $images; do docker exec "$node" crictl pull "$image"; done
+done
 # The faults of the catalogue that delay packets need Python on the nodes.
 if [ -n "${FAULT_PROFILES:-}" ]; then
   for node in $(kind get nodes --name redis-tests); do

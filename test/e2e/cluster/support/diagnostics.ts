@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AGENT_PORT } from '../../../../src/contract/ports.js';
+import { admitApiServer } from './api-server.js';
 import type { Deployment } from './deployment.js';
 import { resultsFolder, root } from './environment.js';
 import type { Kubectl } from './kubectl.js';
@@ -47,6 +48,7 @@ const ASK = readFileSync(join(root, 'test/e2e/faults/scripts/ask.sh'), 'utf8');
 /** Saves each agent's status and metrics, and each server's latency events of 100 ms or more. */
 async function saveStatus(deployment: Deployment, folder: string, save: Save): Promise<void> {
   const { kubectl } = deployment;
+  await admitApiServer(kubectl, AGENT_PORT).catch(() => {});
   const pods = await kubectl.list<Pod>('pods').catch(() => []);
   for (const { metadata, spec } of pods) {
     const { name } = metadata;

@@ -5,6 +5,7 @@ import { parseLog } from '../../../../src/contract/log.js';
 import { BRIDGE_PROGRAM } from '../../../../src/contract/paths.js';
 import { BRIDGE_PORT, BRIDGE_STATUS_PORT } from '../../../../src/contract/ports.js';
 import type { BridgeCommand, BridgeState, BridgeStatus } from '../../../../src/contract/site.js';
+import { admitApiServer } from './api-server.js';
 import type { Deployment } from './deployment.js';
 import { execute, root } from './environment.js';
 import type { KubeObject, Pod } from './objects.js';
@@ -31,6 +32,7 @@ export class Site {
     const { deployment } = this;
     await deployment.kubectl.create(wanObjects(`cache-bridge.${other.namespace}.svc.cluster.local`));
     await deployment.apply();
+    await admitApiServer(deployment.kubectl, BRIDGE_STATUS_PORT);
     await deployment.client.start();
   }
 
