@@ -58,6 +58,7 @@ describe('the verdict on a part', () => {
 it.each([
   [[], 'no record'],
   [[{ src: 'new', failed: 0 }], 'passed at abc'],
+  [[{ src: 'new', failed: 0, skipped: 50 }], 'passed at abc, 50 skipped'],
   [[{ src: 'old', failed: 0 }], 'passed at abc, with other code in src'],
   [[1, 0].map((failed) => ({ src: 'new', failed })), 'passed at abc, earlier failed runs: 1'],
   [[0, 1].map((failed) => ({ src: 'new', failed })), 'FAILED at abc'],
@@ -93,6 +94,18 @@ describe('npm run check', () => {
       { part: 'lint', commit, failed: 1 },
       { part: 'lint', commit: `${commit}-dirty`, failed: 0 },
     ]);
+  });
+
+  it('fails if a filter leaves a part without a step', () => {
+    const { status, stdout } = check(repositoryWith('true'), 'lint', '--', 'src/index.ts');
+    expect([status, stdout]).toEqual([1, expect.stringContaining('No test ran.')]);
+  });
+
+  it('refuses a cluster script that does not exist, and records nothing', () => {
+    const folder = repositoryWith('true');
+    const { status, stderr } = check(folder, '--cluster', 'knid', 'idle');
+    expect([status, stderr]).toEqual([2, expect.stringContaining("There is no script 'knid'.")]);
+    expect(existsSync(join(folder, 'bench/records/checks.jsonl'))).toBe(false);
   });
 
   it.each([

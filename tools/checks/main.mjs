@@ -33,7 +33,7 @@ The groups are change (the default), pull-request and release.
   --results FOLDER   The folder for reports and logs. The default is a temporary folder.`;
 
 const OPTIONS = {
-  help: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
   list: { type: 'boolean' },
   json: { type: 'boolean' },
   install: { type: 'boolean' },
@@ -70,11 +70,15 @@ async function main(args) {
     return 0;
   }
 
+  const { cluster } = values;
+  if (cluster && !Object.hasOwn(CLUSTER_SCRIPTS, cluster) && !existsSync(cluster)) {
+    throw new Error(`There is no script '${cluster}'. Set --cluster to kind, current, or the path of your script.`);
+  }
   const results = resolve(values.results ?? mkdtempSync(join(tmpdir(), 'checks-')));
   mkdirSync(results, { recursive: true });
-  const leftOut = selected.filter((part) => part.onCluster && !values.cluster);
+  const leftOut = selected.filter((part) => part.onCluster && !cluster);
   if (values.install) {
-    const needs = selected.filter((part) => !leftOut.includes(part)).flatMap((part) => needsOf(part, values.cluster));
+    const needs = selected.filter((part) => !leftOut.includes(part)).flatMap((part) => needsOf(part, cluster));
     install(needs, results, selected.some(isForRelease));
     return 0;
   }
@@ -90,7 +94,7 @@ async function main(args) {
   const runs = [];
   for (const part of selected.filter((one) => !leftOut.includes(one))) {
     if (isInterrupted) break;
-    runs.push(await runPart(part, { cluster: values.cluster, filters, results, isRecorded }));
+    runs.push(await runPart(part, { cluster, filters, results, isRecorded }));
   }
   return summarize(runs, leftOut, results);
 }
@@ -121,7 +125,9 @@ async function runPart(part, options) {
   const [began, code] = [Date.now(), testedCode()];
   const folder = mkdtempSync(join(options.results, `${part.name}-`));
   const errors = [];
-  let [reported, slack] = [];
+  // A filter selects tests, so a part without any must not pass.
+  let reported = options.filters.length > 0 ? [] : undefined;
+  let slack;
   try {
     const programs = install(needsOf(part, options.cluster), folder, options.isRecorded || isForRelease(part));
     slack = slackOf(part);

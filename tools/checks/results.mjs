@@ -104,6 +104,7 @@ export function statusOf(part, records, src) {
   const earlier = runs.slice(0, -1).filter((run) => run.src === last.src && run.failed > 0).length;
   return [
     `${last.failed > 0 ? 'FAILED' : 'passed'} at ${last.commit}`,
+    ...(last.skipped > 0 ? [`${last.skipped} skipped`] : []),
     ...(isCurrent ? [] : ['with other code in src']),
     ...(earlier > 0 ? [`earlier failed runs: ${earlier}`] : []),
   ].join(', ');
