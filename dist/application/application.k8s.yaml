@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-1d0733f1
-      ConfigMap/application-agent-84bba4ac
-      ConfigMap/application-agent-4b181660
+      ConfigMap/application-agent-afc6613d
+      ConfigMap/application-agent-99b45682
+      ConfigMap/application-agent-c4241e39
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-1d0733f1
+                  name: application-agent-afc6613d
               - configMap:
-                  name: application-agent-84bba4ac
+                  name: application-agent-99b45682
               - configMap:
-                  name: application-agent-4b181660
+                  name: application-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288

@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-1d0733f1
-      ConfigMap/cache-agent-84bba4ac
-      ConfigMap/cache-agent-4b181660
+      ConfigMap/cache-agent-afc6613d
+      ConfigMap/cache-agent-99b45682
+      ConfigMap/cache-agent-c4241e39
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-7c42efe0
       ConfigMap/cache-verify-8eda5fb2
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-d1e2efc0
+      Job.batch/cache-verify-b2a7c530
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-1d0733f1
+                  name: cache-agent-afc6613d
               - configMap:
-                  name: cache-agent-84bba4ac
+                  name: cache-agent-99b45682
               - configMap:
-                  name: cache-agent-4b181660
+                  name: cache-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-d1e2efc0
+  name: cache-verify-b2a7c530
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-a754a1dd
+        redis-sentinel.cdk8s.io/verifies: cache-0eed117d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

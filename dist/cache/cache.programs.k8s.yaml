@@ -12,55 +12,55 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-agent-1d0733f1
+  name: cache-agent-afc6613d
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 3b7caab3, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program d375ff5d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var xw=require("node:fs");var Rs=require("node:fs"),xl=require("node:path");var Jl={proposed:[]};function P(t){return Math.floor(t/2)+1}function ve(t,e){return t.filter(n=>n<e).length>=P(e)}function kn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var Ow=require("node:fs");var Rs=require("node:fs"),xl=require("node:path");var Jl={proposed:[]};function P(t){return Math.floor(t/2)+1}function ve(t,e){return t.filter(n=>n<e).length>=P(e)}function kn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function yr(t){let{settled:e,proposed:n}=kn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var kw=1e3,j=1500,pe=5e3,gt=1e3;function D(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:T(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
+    return{settled:n,proposed:r}}function yr(t){let{settled:e,proposed:n}=kn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Pw=1e3,j=1500,pe=5e3,gt=1e3;function D(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:T(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
     i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
     length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function T(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ns(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>T(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
-    !(o!==i&&r(o)))}function I(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Iw=2e3;function Xt(t){return t.linkUp&&t.heardMs<Iw}function Z(t,e,n=kw){
+    !(o!==i&&r(o)))}function I(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var kw=2e3;function Xt(t){return t.linkUp&&t.heardMs<kw}function Z(t,e,n=Pw){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function _e(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
     "busy"}function C(t){return t.servers.get(t.plan.me)}function zt({role:t,master:e},n){return t==="replica"&&e===n}function xe(t){return C(t)?.infoAt??Number.NEGATIVE_INFINITY}
     function R(t){return t.server.state==="running"?I(C(t),t.server.since):void 0}function Zl(t){return C(t)?.contact==="refused"}function Be(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function In({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
     " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${P(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
-    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Cs=25,Tw=13e3;function Tn({now:t,
-    busySince:e}){return e!==void 0&&t-e<Tw}function eu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-pe,n??t.server.since),o=xe(
+    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Cs=25,Iw=13e3;function Tn({now:t,
+    busySince:e}){return e!==void 0&&t-e<Iw}function eu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-pe,n??t.server.since),o=xe(
     t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=D(t,s);return i===t.plan.me&&a>=P(t.plan.sentinels.length)}function et(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var Q=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return et(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var tu={downAfter:_n("DOWN_AFTER_MS",1,100),failoverTimeout:_n("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:_w("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:_n("\
+    NEGATIVE_INFINITY;get due(){return et(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var tu={downAfter:_n("DOWN_AFTER_MS",1,100),failoverTimeout:_n("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Tw("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:_n("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:_n("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:_n("MAX_LAG",1e3),flowControl:Nn("FLOW_CONTROL"),strict:Nn("STRICT"),holdsReplies:Nn("HOLDS_REPLIES"),syncsWrites:Nn("SYNCS_WRITES"),detectNodeLoss:Nn("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Nn("SWITCH_OVER_ON_SLOW_DISK"),grace:_n("GRACE",1e3,1)};function _n(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(
-    t,n,864e5/e)*e}}function Nn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function _w(t,e){return{variable:t,write:n=>n,read:n=>n.
+    t,n,864e5/e)*e}}function Nn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function Tw(t,e){return{variable:t,write:n=>n,read:n=>n.
     oneOf(t,e)}}var nu=Object.keys(tu);function ru(t){return Object.fromEntries(nu.map(e=>[e,tu[e].read(t)]))}function su(t){return Object.fromEntries(nu.map(e=>[e,t[e]]))}var pu=require("node:net");var iu=require("node:net"),au=require("node:tls");function du(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
     n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function Ka({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function cu({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function lu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var Nw=1e4,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function lu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var _w=1e4,
     ou=Buffer.allocUnsafe(64*1024);function Ls({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:ou,callback:a=>(r?.(ou.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:Nw};return n?(0,au.connect)({...i,...n}):(0,iu.connect)(i)}var Cw=["ECONNRESET","ECONNABORTED","EPIPE"],Lw=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],Dw=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function uu(t,e){if(t instanceof AggregateError)return Fw(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    Cw.includes(n)?{kind:"refused",message:r}:Dw.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Fw(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Lw.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    keepAlive:!0,keepAliveInitialDelay:_w};return n?(0,au.connect)({...i,...n}):(0,iu.connect)(i)}var Nw=["ECONNRESET","ECONNABORTED","EPIPE"],Cw=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],Lw=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function uu(t,e){if(t instanceof AggregateError)return Dw(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    Nw.includes(n)?{kind:"refused",message:r}:Lw.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Dw(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!Cw.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
     silent",afterMs:e,message:n}}var za=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function fu(t,e){let n=new Qa(t),r=e(n);if(n.problems.
     length>0)throw new za(n.problems);return r}var Qa=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>Xa(s).length>0&&Xa(s).every(jw),r=Xa(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    void 0:n}hosts(e){let n=s=>Xa(s).length>0&&Xa(s).every(Fw),r=Xa(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>du(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Xa(t){return t.split(" ").filter(e=>e!=="")}function jw(t){return(0,pu.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function mu(t){return fu(t,$w)}function $w(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Xa(t){return t.split(" ").filter(e=>e!=="")}function Fw(t){return(0,pu.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function mu(t){return fu(t,jw)}function jw(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=u=>t.has(u)&&t.oneOf(u,["yes","no"])==="yes",l=(u,p)=>{p.length===0||o<p.length||t.problems.push(`${u} must name \
     a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&l("SERVERS",i),r&&l("SENTINELS",a),{...ru(t),namespace:t.text("NAMESPACE"),podName:s,
@@ -70,12 +70,12 @@ data:
     void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,
     "pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:c(
     "STANDBY"),isFormerSite:t.optional("STANDBY")==="no",mayRestore:c("RESTORE"),mayReceive:c("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile(
-    "PASSWORD_FILE"),sentinelPassword:Ww(t),exporter:Uw(t),tls:Bw(t),users:Vw(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
-    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function Ww(t){if(!t.has("SE\
-    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function Uw(t){if(t.has("EXPORTER_PASSWORDS"))
-    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function Bw(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
-    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:Hw(t)}}function Hw(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
-    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Vw(t){if(t.
+    "PASSWORD_FILE"),sentinelPassword:$w(t),exporter:Ww(t),tls:Uw(t),users:Hw(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
+    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function $w(t){if(!t.has("SE\
+    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function Ww(t){if(t.has("EXPORTER_PASSWORDS"))
+    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function Uw(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
+    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:Bw(t)}}function Bw(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
+    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Hw(t){if(t.
     has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.optional("DRILL_USER")}}function Dt(t){return t.startsWith("*")?
     void 0:t.split(" ")[0]}function Fs({tls:t,bind:e,local:n}){return t?.transition?n:e}var yu=require("node:fs"),Ja=require("node:path");var hu=require("node:crypto"),Pe=require("node:fs"),St=384;function G(t,e){let n=`${t}.new`;(0,Pe.writeFileSync)(n,e,{mode:St}),(0,Pe.renameSync)(n,t)}function N(t){
     try{return(0,Pe.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,Pe.rmSync)(t,{force:!0})}function Qt(t,e){(0,Pe.writeFileSync)(t,e,{mode:St})}function Cn(t,e){
@@ -84,9 +84,9 @@ data:
     s.unixMs)?{...Za(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Za(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
     Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function $s(t,e){let n={...e,
     unixMs:Date.now()};return Cn((0,Ja.join)(t,js),JSON.stringify(n))}var Su=require("node:path");var ed="agent.json",Ws=class{path;text;constructor(e){this.path=(0,Su.join)(e,ed),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var Ru=require("node:http");var vu="relay.json",wu="/drain",bu="/heartbeat";var Gw=250,Yw=3e3,Us=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Yw,this.connect()}context;address;downAt;connect(){(0,Ru.request)(
+    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var Ru=require("node:http");var vu="relay.json",wu="/drain",bu="/heartbeat";var qw=250,Gw=3e3,Us=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Gw,this.connect()}context;address;downAt;connect(){(0,Ru.request)(
     {...this.address,path:bu,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),Gw).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var WS=require("node:crypto"),US=require("node:fs");var tp=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Bs(t){
+    ()=>this.connect(),qw).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var $S=require("node:crypto"),WS=require("node:fs");var tp=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Bs(t){
     let e=z(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
     ca":"master",loading:e.get("loading")==="1",offset:se(e,r?"slave_repl_offset":"master_repl_offset",0),priority:se(e,"slave_priority",-1),master:e.get("master_ho\
     st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?td(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?td(e,"master_link_down_since_se\
@@ -98,8 +98,8 @@ data:
     let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function td(t,e){let n=se(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Au(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function Hs(t){let e=new Map;
     for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function rd(t){return[...Hs(t).values()].
     reduce((e,n)=>e+n,0)}function Vs(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var Ju=require("node:crypto"),Zu=require("node:path");var ud=require("node:fs"),pd=require("node:path");var Mu=require("node:crypto"),Jt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Ou="backup";function He(t,e){return(0,Mu.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var qs="cdk8s-redis-sentinel:";var xu=require("node:crypto");var Kw=/<([a-z][a-z-]*)>/g;function sd(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
-    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(Kw,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
+    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var qs="cdk8s-redis-sentinel:";var xu=require("node:crypto");var Yw=/<([a-z][a-z-]*)>/g;function sd(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
+    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(Yw,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
     return o.delete(l),[s.get(l)].flat().join(`
     `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
     `).filter(c=>c!=="").join(`
@@ -117,8 +117,8 @@ data:
     t)<Ln(Date.now())?Number(t):0}function Iu({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");return t===void 0?{userLines:n.
     length===0?[]:[r("nopass")]}:e!==void 0?{password:t,userLines:[r(tt(`>${t}`),tt(`>${e}`))]}:{password:t,userLines:n.length===0?[]:[r(tt(`>${t}`))]}}function id(t,{
     user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:n===void 0?void 0:tt(n)}}function Tu(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,tls:a}=e;return{"bind\
-    -addresses":n,...a?Xw(t,r,a):{port:r},"own-address":o,"announced-port":r,"data-directory":tt(s),password:i.password===void 0?void 0:tt(i.password),"acl-users":i.
-    userLines}}function Xw(t,e,n){let r=n.transition?.[t],s=Object.entries(dd(n.dir)).map(([o,i])=>[o,tt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
+    -addresses":n,...a?Kw(t,r,a):{port:r},"own-address":o,"announced-port":r,"data-directory":tt(s),password:i.password===void 0?void 0:tt(i.password),"acl-users":i.
+    userLines}}function Kw(t,e,n){let r=n.transition?.[t],s=Object.entries(dd(n.dir)).map(([o,i])=>[o,tt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
     s)}}function dd(t){return{"tls-cert-file":`${t}/${ne.cert}`,"tls-key-file":`${t}/${ne.key}`,"tls-ca-cert-file":`${t}/${ne.ca}`}}function tt(t){return`"${t.replace(
     /[\\"]/g,"\\$&")}"`}var Nu=require("node:crypto"),Cu=require("node:fs"),Lu=require("node:path");function qe(t){let e;try{e=(0,Cu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
@@ -148,11 +148,11 @@ data:
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
     e.hasLinkedReplica}var Zt=require("node:path");var Dn=require("node:fs"),de=require("node:fs/promises"),w={copyFile:de.copyFile,existsSync:Dn.existsSync,link:de.link,mkdir:de.mkdir,open:de.open,readdir:de.readdir,
     readdirSync:Dn.readdirSync,readFileSync:Dn.readFileSync,rename:de.rename,rm:de.rm,stat:de.stat,utimes:de.utimes};function fe(t){try{return w.readFileSync(t,"utf\
-    8")}catch(e){if(["ENOENT","ENOTDIR"].includes(`${e.code}`))return;throw e}}var ce="appendonlydir",we="appendonly.aof.manifest",Hu=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,zw=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
+    8")}catch(e){if(["ENOENT","ENOTDIR"].includes(`${e.code}`))return;throw e}}var ce="appendonlydir",we="appendonly.aof.manifest",Hu=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,Xw=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
     async function zs(t){let e=await w.open((0,Zt.join)(t,we),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
     DIR")throw s;return""});if(!e.endsWith(`
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=zw.exec(s);if(!o)return;let i=(0,Zt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function jn({base:t,increments:e}){
+    `)){let o=Xw.exec(s);if(!o)return;let i=(0,Zt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function jn({base:t,increments:e}){
     let n=(r,s)=>`file ${r} seq ${Fn(r)} type ${s}
     `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Fn(t){return Number(Hu.exec(t??"")?.[1])}async function vt(t){let e=(await w.readdir(
     t)).filter(c=>Hu.test(c));e.sort((c,l)=>Fn(c)-Fn(l));let n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.at(-1),increments:n.length>
@@ -172,8 +172,8 @@ data:
     ${e}\r
     `).join("")}`}function K(t){return Array.isArray(t)}function Gu(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function ke(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var hd={replyBytes:67108864,lineBytes:65536,depth:16},be=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Yu=32,Qw=64*1024,Jw={"+":t=>t,"-":t=>({
-    error:t}),":":tb,"(":t=>t,",":nb,"#":t=>t==="t"?1:0,_:()=>null},Zw=["$","!","="],eb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    o reply within ${Math.round(t.afterMs)} ms`}var hd={replyBytes:67108864,lineBytes:65536,depth:16},be=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Yu=32,zw=64*1024,Qw={"+":t=>t,"-":t=>({
+    error:t}),":":eb,"(":t=>t,",":tb,"#":t=>t==="t"?1:0,_:()=>null},Jw=["$","!","="],Zw={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
     kind:"push",per:1},"|":{kind:"attribute",per:2}},Ku=13,Xu=10,Zs=class{constructor(e,n=hd,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     Xu,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new be(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
@@ -181,7 +181,7 @@ data:
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
     i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Ku||a[d+s+1]!==Xu)throw new be("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=Jw[e]?.(n),s=eb[e];if(r!==void 0)this.add(r);else if(Zw.includes(e))this.startBulk(e,zu(n));else if(s)this.startList(s.kind,s.per*zu(
+    4):c),o}parseLine(e,n){let r=Qw[e]?.(n),s=Zw[e];if(r!==void 0)this.add(r);else if(Jw.includes(e))this.startBulk(e,zu(n));else if(s)this.startList(s.kind,s.per*zu(
     n));else throw new be(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new be(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new be(`lists nested more than ${this.limits.
     depth} deep`);if(e==="push"&&this.open.length>0)throw new be("a push message inside a reply");n<0?this.add(null):(this.count(Yu),this.open.push({kind:e,items:[],
@@ -189,37 +189,37 @@ data:
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
     e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new be(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Qw&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function tb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new be(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function nb(t){
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>zw&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function eb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new be(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function tb(t){
     return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function zu(t){if(!/^(-1|\d{1,15})$/.test(t))throw new be(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var wr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};function yd(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var Qu=["subscribe","psubscribe","ssubscribe"],rb=["message","pmessage","smessage"],sb=["CLIENT","REPLY","SKIP"],ob=1e3,ib=1e4,Ft=class t{constructor(e,n){this.
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var Qu=["subscribe","psubscribe","ssubscribe"],nb=["message","pmessage","smessage"],rb=["CLIENT","REPLY","SKIP"],sb=1e3,ob=1e4,Ft=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Zs((r,s)=>this.receive(
     r,s),n.limits,n.encoding),this.socket=Ls(e,r=>this.take(r)),this.socket.on("error",r=>this.end(uu(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
     e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??ib)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(sb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??ob)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(rb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=ob}=this.endpoint,r=cu(this.endpoint);this.connectTimer=new wr(n,()=>{this.readyAt===
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=sb}=this.endpoint,r=cu(this.endpoint);this.connectTimer=new wr(n,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&lu(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
     let s=performance.now(),o=Qu.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>gd(i,{kind:"silent",
     afterMs:performance.now()-s});i.timer=new wr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(ab)?e.map(qu).join(""):md(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(ib)?e.map(qu).join(""):md(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof be))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
     ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Qu.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(K(e)&&(n||this.subscribed&&rb.includes(String(r)))){this.options.onPush?.(e);return}let o=db(e);s&&2*++this.replied>=this.pending.length&&(this.
+    0)return}else if(K(e)&&(n||this.subscribed&&nb.includes(String(r)))){this.options.onPush?.(e);return}let o=ab(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?gd(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))gd(n,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Ft.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function ab(t){return t.every(e=>typeof e=="string")}function gd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function db(t){
+    close(),i}function ib(t){return t.every(e=>typeof e=="string")}function gd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function ab(t){
     return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:Gu(t.error),message:t.error}}var br=1e3,Rr=1e3,Ke={...hd,replyBytes:6*1024*1024},Re=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=Rr){return new Promise(r=>this.
     ask(e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(
@@ -230,29 +230,29 @@ data:
     user,password:a,connectTimeoutMs:br},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
     return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
     (this.session=void 0)}};var $n=class{link;constructor(e,n){this.link=new Re({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(cb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function cb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(db(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function db(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
     efused":"closed";default:return t.kind}}var eo=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new $n(en(this.context,
     o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function en({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
     ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Xs(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function to(t,{
     canonical:e},n){let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",
-    ...s()?["server","modules"]:[]],i=n&&ub(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Bs(
+    ...s()?["server","modules"]:[]],i=n&&lb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Bs(
     a):void 0;if(!c)return!1;let l=c.replicas.map(b=>({...b,address:e(b.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
     exec(String(a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],h=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),
-    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:pb(String(a))},...h&&{rejections:Number(h)},...n&&{engine:lb(String(a),i)??t.info?.engine},...f&&{
-    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...fb(String(a),n),keys:Eu(String(a))}},S=Uu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function lb(t,e){
-    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function ub({configDir:t}){
+    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:ub(String(a))},...h&&{rejections:Number(h)},...n&&{engine:cb(String(a),i)??t.info?.engine},...f&&{
+    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...pb(String(a),n),keys:Eu(String(a))}},S=Uu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function cb(t,e){
+    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function lb({configDir:t}){
     let e=N((0,Zu.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,Ju.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
-    0,8)}`:void 0}function pb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
+    0,8)}`:void 0}function ub(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
     `
-    rdb_bgsave_in_progress:1`))}function fb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    rdb_bgsave_in_progress:1`))}function pb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&Vu(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var mb=3e3,ep=50,no=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(to(e,this.
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var fb=3e3,ep=50,no=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(to(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace")??null,0,[]),!e.info)throw new Error("the ser\
-    ver does not reply");return e.info}async save(){let e=!1;for(let n=0;n<mb;n+=ep){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgsave_in_p\
+    ver does not reply");return e.info}async save(){let e=!1;for(let n=0;n<fb;n+=ep){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgsave_in_p\
     rogress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE","SCHED\
     ULE"),e||=s,await(0,tp.setTimeout)(ep)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.me)?.
     replyTo(e)}};var np="redis-sentinel:",it=`${np}agent:mark`,rp=`${np}agent:confirm`;function jt(t){return t.split(`
@@ -276,23 +276,23 @@ data:
     "failover_in_progress"),elected:E("failover_in_progress")&&S!=="wait_start",met:h.id!=="",isForced:E("force_failover"),heardMs:b,monitorsReplica:v,downAfter:A,hasLinkedReplica:n.
     view?.hasLinkedReplica},x=Bu(X,n.view);return n.view=X,n.viewAt=p,x?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
     let f=dt(u).toSorted((h,y)=>Number(a(y.host))-Number(a(h.host)));return n.replicas=new Map(f.map(({host:h,flags:y})=>[i(h),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:h})=>h)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:hb(String(
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:h})=>h)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:mb(String(
     u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
     sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.
     message)}`))})}recordCpu(e){let n=z(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{
     clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.
-    cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Cs?"same":!0}};function hb(t){return jt(t).some(({field:e})=>e("name")===bd&&["agent",
+    cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Cs?"same":!0}};function mb(t){return jt(t).some(({field:e})=>e("name")===bd&&["agent",
     "default"].includes(e("user")))}function Ar({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){let o=Xs(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,
     now:()=>r.now()}}var oo=class{constructor(e){this.context=e;this.servers=new eo(e),this.sentinels=new so(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
     context.plan.me);return e?.connectedSince===void 0?void 0:e}async askSentinel(e){let{plan:n,settings:r}=this.context;return await this.sentinels.link(n.nearest)?.
     replyTo(["SENTINEL",e,r.masterName])??null}toServer(e,n,r){return this.servers.connection(e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){
-    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return to(n,s,i?o:void 0)}confirmQuery(e){return gb(this.context.plan,e)}sentinelQueries(e,n){
-    return this.sentinels.queries(e,n)}},yb=100;function gb({minReplicas:t},e){return{noReplyCommand:["PUBLISH",rp,"?"],commands:()=>[["WAIT",String(t),String(yb)]],
+    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return to(n,s,i?o:void 0)}confirmQuery(e){return yb(this.context.plan,e)}sentinelQueries(e,n){
+    return this.sentinels.queries(e,n)}},hb=100;function yb({minReplicas:t},e){return{noReplyCommand:["PUBLISH",rp,"?"],commands:()=>[["WAIT",String(t),String(hb)]],
     take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function dp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
     lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var gf=require("node:path");function io({term:t,position:e}){if(e.epoch===0)return[];let n=cp(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,3)}function ao({
     term:t,position:e,streamId:n,neededOffset:r=1/0},s){let o=t.lineage!==void 0&&s.lineage!==void 0&&t.lineage!==s.lineage;if(t.master===void 0||o)return!1;if(s.epoch===
-    t.epoch)return Sb(t,s);if((s.forcedIn??0)>t.epoch)return!1;let i=cp(e,e.maxEpoch),a=s.ancestry?.find(({epoch:d})=>d===i.epoch);return!a||n&&a.stream&&a.stream!==
-    Rd(n)?!1:e.wasMaster&&a.isLive&&Number(a.offset)>=r?!0:vb(a,i)}function Sb(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function vb(t,e){if(t.isWhole&&
+    t.epoch)return gb(t,s);if((s.forcedIn??0)>t.epoch)return!1;let i=cp(e,e.maxEpoch),a=s.ancestry?.find(({epoch:d})=>d===i.epoch);return!a||n&&a.stream&&a.stream!==
+    Rd(n)?!1:e.wasMaster&&a.isLive&&Number(a.offset)>=r?!0:Sb(a,i)}function gb(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Sb(t,e){if(t.isWhole&&
     t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[n,r],[s,o]]=[t.
     mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}function cp(t,e){
     let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];if(s){let f={
@@ -306,8 +306,8 @@ data:
     void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{...i,
     wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:
     a.position}function Ed(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!wb(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:lp(t.file,e.file)}function lp(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Mr(t,e)>=0&&(n||!e.hasGap)}function wb({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    !t.mayHaveLostWrites?!vb(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:lp(t.file,e.file)}function lp(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Mr(t,e)>=0&&(n||!e.hasGap)}function vb({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
     offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function up(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
     t}function pp(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Ed(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
     lp(r,o.file))}function lo(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
@@ -319,9 +319,9 @@ data:
     d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&pp(t.position,s))return!0;let i=d=>r?d:up(d),a=e.filter(({position:d})=>Ed(
     i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>ve(a,d))}function nn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
     function hp(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!nn(t)||!lo(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??Pd(d)??u,f=a.isForced||bb(t,a)?c:o.term.forcedIn,h={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??Pd(d)??u,f=a.isForced||wb(t,a)?c:o.term.forcedIn,h={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
     0,lineage:p,forcedIn:f},y=io({term:o.term,position:e.position}),S=yp(t,e,{...h,ancestry:y});return S&&a.isForced?{...S,membership:{settled:{size:s,epoch:c},proposed:[]}}:
-    S}function bb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===
+    S}function wb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===
     o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function rn({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))
     return t.term;let s=o=>o.term.master===o.ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function Od(t,e){let n=rn(t);return n&&n.
     master!==t.ordinal?yp(t,e,n):void 0}function yp(t,{run:e,info:n,position:r},s){if(!Or(t)||n.role!=="replica")return;let o=kn([t.record,...t.peers].map(a=>a.membership)),
@@ -334,8 +334,8 @@ data:
     ...n.map(({membership:a})=>a)])}}function wt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function xd({term:t},e,n){let r=e.find(o=>o.isLeading&&
     !wt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===r.term.lineage).map(({ordinal:o})=>o);return ve(
     s,r.size)}function wp(t){let e=Pd(t);return t.filter(n=>wt(n,e))}function Pd(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.
-    lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var bt=1e3,po=bt/2,Rb=2.5*bt,sn="See the runbook 'Manual promotion'";function ee({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())wt(r,e?.term.
-    lineage)&&n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=Rb){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return wt(o.report,e?.
+    lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var bt=1e3,po=bt/2,bb=2.5*bt,sn="See the runbook 'Manual promotion'";function ee({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())wt(r,e?.term.
+    lineage)&&n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=bb){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return wt(o.report,e?.
     term.lineage)?o.report:void 0}function _(t){return[...t.agents.keys()].flatMap(e=>L(t,e)??[])}function F({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??
     e.get(n)?.report.address}function xr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:ee(t).find(r=>r.address===e)?.ordinal}function me(t){let e=t.at(-1);
     return t.length===1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function M({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!==
@@ -349,10 +349,10 @@ data:
     await e(n),await he(n),await w.rm(t,{recursive:!0,force:!0}),await w.rename(n,t),await he((0,Un.dirname)(t))}finally{await w.rm(n,{recursive:!0,force:!0})}}function Cd({
     code:t}){return["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Pr(t,e){await w.link(t,e).catch(async n=>{if(!Cd(n))throw n;let r=`${(0,Un.dirname)(
     e)}/temp-${(0,kd.randomUUID)()}.rdb`,s=(Math.floor((await w.stat(t)).mtimeMs)+.5)/1e3;try{await w.copyFile(t,r),await w.utimes(r,s,s),await Wt(r),await w.rename(
-    r,e)}finally{await w.rm(r,{force:!0})}})}async function Wt(t){let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var At=require("node:path");var on=require("node:path"),Eb={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Ce(t,e){
-    return(0,on.join)(t,Eb[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function kr(t){return(0,on.join)(
-    t,"redis.restart")}function Ld(t){return(0,on.join)(t,"sentinel","addresses")}function fo(t){return(0,on.join)(t,"redis.pid")}var un=require("node:path");var Rp={epoch:0,offset:0,bytes:1},Ir={epoch:0,offset:0,bytes:0};function ct({data:t}){return t.there&&t.fault===void 0}function Ab({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function lt(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Ab(t);if(!ct(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    r,e)}finally{await w.rm(r,{force:!0})}})}async function Wt(t){let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var At=require("node:path");var on=require("node:path"),Rb={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Ce(t,e){
+    return(0,on.join)(t,Rb[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function kr(t){return(0,on.join)(
+    t,"redis.restart")}function Ld(t){return(0,on.join)(t,"sentinel","addresses")}function fo(t){return(0,on.join)(t,"redis.pid")}var un=require("node:path");var Rp={epoch:0,offset:0,bytes:1},Ir={epoch:0,offset:0,bytes:0};function ct({data:t}){return t.there&&t.fault===void 0}function Eb({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function lt(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Eb(t);if(!ct(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.plan.holdsReplies,
     repair:r,isUnreadable:s}}function Ep({offset:t}){return t>1}function ze(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===
     !0}function mo(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var jd=require("node:fs"),Np=require("node:fs/promises"),_r=require("node:path"),$d=require("node:timers/promises"),Cp=require("node:zlib");var ho=Buffer.from(`*3\r
@@ -360,71 +360,71 @@ data:
     SET\r
     $${it.length}\r
     ${it}\r
-    `),Mb=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,xp=Buffer.from(`*2\r
+    `),Ab=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,xp=Buffer.from(`*2\r
     $6\r
     SELECT\r
     `),yo=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),Ob=Buffer.from(`*1\r
+    `),Mb=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),xb=Buffer.from(`*2\r
+    `),Ob=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),Pb=`*2\r
+    `),xb=`*2\r
     $3\r
     DEL\r
     $${it.length}\r
     ${it}\r
     `.length,Ap=Buffer.from("#TS:"),Tr=Buffer.from(`\r
-    `),[kb,Ib,Mp,Tb]=[42,36,48,57],Op=32,_b=15,Dd=2**20,Fd=256,Pp=Buffer.concat([xp,Buffer.from(`$1\r
+    `),[Pb,kb,Mp,Ib]=[42,36,48,57],Op=32,Tb=15,Dd=2**20,Fd=256,Pp=Buffer.concat([xp,Buffer.from(`$1\r
     0\r
     `),yo]);function kp(t){return[["MULTI"],["SET",it,Tp(t)],["DEL",it],["EXEC"]]}function Ip(t){return["EVAL",`#!lua flags=allow-oom
     redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",it,Tp(t)]}function Tp({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
     async function Bn(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of ot(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
     -n.length),r+=i.length-s.length}}var Hn=class{constructor(e){this.id=e}id;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
     write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}get isIdle(){return this.
-    mark!==void 0&&this.bytes<=Pb}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
+    mark!==void 0&&this.bytes<=xb}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
     mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Bn(e,{start:n,end:r},ho);for(;s!==void 0&&!this.markAt(await Ge(e,s,Fd),0);)s=await Bn(e,{start:s+
     1,end:r},ho);return s}async scan(e,{start:n,end:r},s=n>0){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,
     this.isAfterValue=!1,this.isInTransaction=s,this.isInvalid=!1;let o=await w.open(e,"r");try{let i=Buffer.alloc(Dd),a=n;for(;a<r&&!this.isInvalid;){let{bytesRead:d}=await o.
     read(i,0,Math.min(Dd,r-a),a);if(d===0)break;a=this.scanChunk(i.subarray(0,d),a)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?a:void 0}}finally{
     await o.close()}}scanChunk(e,n){let r=e.length<Dd?e.length:e.length-Fd,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
-    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&cn(e,n,Ap);if(!o&&e[n]!==(s?kb:Ib))return this.stopAt(n);let i=n+
-    (o?Ap.length:1),a=i,d=0;for(let c=e[a]??0;c>=Mp&&c<=Tb;c=e[++a]??0)d=10*d+c-Mp;return a===i||a-i>_b||!cn(e,a,Tr)?this.stopAt(a):(a+=Tr.length,s?(o?(this.writtenAt=
+    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&cn(e,n,Ap);if(!o&&e[n]!==(s?Pb:kb))return this.stopAt(n);let i=n+
+    (o?Ap.length:1),a=i,d=0;for(let c=e[a]??0;c>=Mp&&c<=Ib;c=e[++a]??0)d=10*d+c-Mp;return a===i||a-i>Tb||!cn(e,a,Tr)?this.stopAt(a):(a+=Tr.length,s?(o?(this.writtenAt=
     d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return cn(e,n,Tr)?(this.isAfterValue=!1,--this.argumentsLeft===
     0&&this.endCommand(r+n+Tr.length),n+Tr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
-    n);s?(this.nextMark=s,this.command="mark"):cn(e,n,xp)||Nb(e,n,xb)?this.command="local":cn(e,n,yo)?this.command="multi":this.command=cn(e,n,Ob)?"exec":"write"}markAt(e,n){
-    if(!cn(e,n,ho))return;let r=Mb.exec(e.toString("latin1",n+ho.length,n+Fd));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
+    n);s?(this.nextMark=s,this.command="mark"):cn(e,n,xp)||_b(e,n,Ob)?this.command="local":cn(e,n,yo)?this.command="multi":this.command=cn(e,n,Mb)?"exec":"write"}markAt(e,n){
+    if(!cn(e,n,ho))return;let r=Ab.exec(e.toString("latin1",n+ho.length,n+Fd));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
     let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
     this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{mark:r,markedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
     s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextMark&&this.nextMark!==this.mark&&(this.markedWritesEnd=this.endOfWritesBefore(this.nextMark),this.
     markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function cn(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;
-    return!0}function Nb(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Op)!==((n[r]??0)|Op))return!1;return!0}var Cb=Buffer.from(`\r
-    $`);async function Lp(t,e,n){let r=Dp(t),s=new Hn(n),o=[],i;for(let f of e){let h=await Lb(s,t,f,r[f]),y=h.end>0?o.find(_p):void 0;y&&(i??=`${y.name} is truncat\
+    return!0}function _b(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Op)!==((n[r]??0)|Op))return!1;return!0}var Nb=Buffer.from(`\r
+    $`);async function Lp(t,e,n){let r=Dp(t),s=new Hn(n),o=[],i;for(let f of e){let h=await Cb(s,t,f,r[f]),y=h.end>0?o.find(_p):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),h.hasGap&&(i??=`${f} is corrupt after byte ${h.readable[0]?.end} of ${h.size}`),h.isAltered&&(i??=`${f} does not match its \
     checksum`),o.push(h)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(_p)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function _p({end:t,size:e,lostBytes:n}){return t<e||n>0}async function Lb(t,e,n,r={
+    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function _p({end:t,size:e,lostBytes:n}){return t<e||n>0}async function Cb(t,e,n,r={
     size:0,crc:0}){let s=(0,_r.join)(e,n),{size:o}=await w.stat(s),i=await Js(s),a=[],d=!1,c=0,l=i;for(let h=0;h!==void 0;){let y=await t.scan(s,{start:h,end:i});if(c=
-    y.end,a.push({start:h,end:c}),c===i)break;h=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};h===void 0&&await Bn(s,S,Cb)===
+    y.end,a.push({start:h,end:c}),c===i)break;h=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};h===void 0&&await Bn(s,S,Nb)===
     void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Fp(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
-    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Nr="checksums.json",Db=100,Fb=6e4,jb=1e3;function Dp(t){return Ie(N((0,_r.join)(t,Nr)))??{}}async function Fp(t,e,n=0){
-    let r=n;for await(let s of ot(t,e))r=(0,Cp.crc32)(s,r);return r}async function jp(t,e){let n=Dp(t);for(;!e.aborted;){let r=Wb(t,e);n=await $b(t,n).catch(()=>n),
-    await Promise.all([r,(0,$d.setTimeout)(Db,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function $b(t,e){let n={},r=!1;for(let o of(await zs(t))?.increments??
+    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Nr="checksums.json",Lb=100,Db=6e4,Fb=1e3;function Dp(t){return Ie(N((0,_r.join)(t,Nr)))??{}}async function Fp(t,e,n=0){
+    let r=n;for await(let s of ot(t,e))r=(0,Cp.crc32)(s,r);return r}async function jp(t,e){let n=Dp(t);for(;!e.aborted;){let r=$b(t,e);n=await jb(t,n).catch(()=>n),
+    await Promise.all([r,(0,$d.setTimeout)(Lb,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function jb(t,e){let n={},r=!1;for(let o of(await zs(t))?.increments??
     []){let i=(0,_r.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await w.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Fp(i,{start:a.size,end:d},a.crc)}:a}if(!r)
     return e;let s=await w.open((0,_r.join)(t,Nr),jd.constants.O_WRONLY|jd.constants.O_CREAT,432);try{await s.writeFile(Ae(n).padEnd((await s.stat()).size))}finally{
-    await s.close()}return n}async function Wb(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,Fb).unref();e.addEventListener("abort",r);let{signal:o}=n;
-    try{for await(let{filename:i}of(0,Np.watch)(t,{signal:o,persistent:!1}))if(i!==Nr)break}catch{await(0,$d.setTimeout)(jb,void 0,{signal:o,ref:!1}).catch(()=>{})}
+    await s.close()}return n}async function $b(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,Db).unref();e.addEventListener("abort",r);let{signal:o}=n;
+    try{for await(let{filename:i}of(0,Np.watch)(t,{signal:o,persistent:!1}))if(i!==Nr)break}catch{await(0,$d.setTimeout)(Fb,void 0,{signal:o,ref:!1}).catch(()=>{})}
     clearTimeout(s),e.removeEventListener("abort",r)}var O={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
     stream4:26,stream5:27},$p=[O.stream5,O.stream4,O.stream3,O.stream2,O.stream],re={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Cr=9,Le=8,Lr=40,Vn=class extends Error{};function Wd(){return[Buffer.from("REDIS0009"),Buffer.of(re.end),Buffer.alloc(Le)]}var V=class extends Error{};var Dr=class extends Error{constructor(n,r){super(n);this.key=r}key},go={fork:11,valkey:80},Ub={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Cr=9,Le=8,Lr=40,Vn=class extends Error{};function Wd(){return[Buffer.from("REDIS0009"),Buffer.of(re.end),Buffer.alloc(Le)]}var V=class extends Error{};var Dr=class extends Error{constructor(n,r){super(n);this.key=r}key},go={fork:11,valkey:80},Wb={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:O.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:O.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
     newestType:O.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:O.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:go.valkey,newestType:O.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:go.fork,newestType:O.stream3,hasFieldTtls:!1}]},Bb={redis:"8.9",valkey:"10.0"},Hb={rdbVersion:9,newestType:O.stream,hasFieldTtls:!1};
-    function Ud(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function Vb(t){return Ub[t.family].find(({since:e})=>Up(t,e))??Hb}function Wp(t){return Up(t,Bb[t.family])?Number.POSITIVE_INFINITY:Vb(t).rdbVersion}function Up(t,e){
-    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}var qb={[-1]:1,[-2]:2,[-3]:4},Bp=-4,Fr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:go.fork,newestType:O.stream3,hasFieldTtls:!1}]},Ub={redis:"8.9",valkey:"10.0"},Bb={rdbVersion:9,newestType:O.stream,hasFieldTtls:!1};
+    function Ud(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function Hb(t){return Wb[t.family].find(({since:e})=>Up(t,e))??Bb}function Wp(t){return Up(t,Ub[t.family])?Number.POSITIVE_INFINITY:Hb(t).rdbVersion}function Up(t,e){
+    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}var Vb={[-1]:1,[-2]:2,[-3]:4},Bp=-4,Fr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -437,25 +437,25 @@ data:
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new V(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
     1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Bp)return yield*this.skip(e>=0?e:Hp(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Bp){let r=yield*this.length(),s=yield*this.length();return Yb(
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Bp){let r=yield*this.length(),s=yield*this.length();return Gb(
     yield*this.take(r),s)}let n=Hp(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function Vp(t,e){let n=new Fr;n.feed(t);let r=e(n).next();if(!r.
-    done)throw new V("a value is truncated");return r.value}function Hp(t){let e=qb[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var Gb=88;
-    function Yb(t,e){if(e<0||e>Gb*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
+    done)throw new V("a value is truncated");return r.value}function Hp(t){let e=Vb[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var qb=88;
+    function Gb(t,e){if(e<0||e>qb*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new V("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var x_=64*
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var O_=64*
     1024;function Bd(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Cr))?.[1]);if(!(e>0))throw new V("the file is not an RDB file");return e}function*qp(t,e){
-    for(Bd(yield*t.take(Cr));(yield*t.byte())===re.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var ln=512;function jr(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=Kb(t),[s,o,i]=["redi\
+    for(Bd(yield*t.take(Cr));(yield*t.byte())===re.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var ln=512;function jr(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=Yb(t),[s,o,i]=["redi\
     s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
-    get("repl-id")}}function Kb(t){let e=new Map;try{Vp(t,n=>qp(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function Gp(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
-    exec(t)??[];if(!(!e||!n))return Ud(n,/^valkey/i.test(e)?n:void 0)}function Yp(t,e,n){if(Xb(e,n))return;let r=e.writer??"another engine";return`${t} was written \
-    by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function Xb({
-    magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=Wp(n):t==="REDIS"&&e<=go.fork}var ie="dump.rdb",zb=255,Qb=9;async function le(t){let[e,n]=[(0,un.join)(t,"redis",ce),(0,un.join)(t,"redis",ie)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
+    get("repl-id")}}function Yb(t){let e=new Map;try{Vp(t,n=>qp(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function Gp(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
+    exec(t)??[];if(!(!e||!n))return Ud(n,/^valkey/i.test(e)?n:void 0)}function Yp(t,e,n){if(Kb(e,n))return;let r=e.writer??"another engine";return`${t} was written \
+    by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function Kb({
+    magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=Wp(n):t==="REDIS"&&e<=go.fork}var ie="dump.rdb",Xb=255,zb=9;async function le(t){let[e,n]=[(0,un.join)(t,"redis",ce),(0,un.join)(t,"redis",ie)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&w.existsSync(dn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Qe({format:t,
     path:e},n,r){if(t==="snapshot"){let d={...Rp,offset:jr(await Ge(e,0,ln))?.offset??0};return{base:e,increments:[],position:d,...await Kp(e,n)}}let s=await vt(e),
     o=s.base&&(0,un.join)(e,s.base),{files:i,...a}=await Lp(e,s.increments,r);return s.fault?{base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,
     ...a,...o&&await Kp(o,n)}}async function Kp(t,e){let n=(0,un.basename)(t),{size:r}=await w.stat(t);if(r===0)return{fault:`${n} is empty`};let s=jr(await Ge(t,0,
     ln));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=Gp(e),i=o&&Yp(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await Ge(t,Math.max(
-    0,r-Qb),1);return a===zb?{}:{fault:`${n} is truncated`}}async function De({format:t,path:e}){let n=t==="snapshot"?[""]:(await w.readdir(e)).filter(s=>s.startsWith(
+    0,r-zb),1);return a===Xb?{}:{fault:`${n} is truncated`}}async function De({format:t,path:e}){let n=t==="snapshot"?[""]:(await w.readdir(e)).filter(s=>s.startsWith(
     "appendonly.")),r=[];for(let s of n.sort()){let o=await w.stat((0,un.join)(e,s)).catch(i=>{if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(
     o.mtimeMs)}`)}return r.join(" ")}var Xp=require("node:crypto"),ue=require("node:path");var Hd=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,So="note.json";async function zp(t,e){let n=(0,ue.join)(t,"redis");await Pr((0,ue.join)(n,
     ie),(0,ue.join)(n,e)),await he(n)}async function qn(t,e,n){let r=n??await le(t);if(!r)return;let s=(0,ue.join)(t,"redis");for(let i of await w.readdir(s))if(/^replaced-[^.]*$/.
@@ -468,8 +468,8 @@ data:
     ile, so it cannot be restored.`);return(await w.stat(n)).isDirectory()?Gn(n):{format:"snapshot",path:n}}function Gn(t){let e=(0,ue.join)(t,ie);return w.existsSync(
     e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function $r(t,e,n){let r=(0,ue.join)(t,"redis"),s=vo(o=>(0,ue.join)(r,n+o));return await w.rename(
     (0,ue.join)(r,e),s),await he(r),s}async function Et(t,e){await w.rm(await $r(t,e,`temp-${(0,Xp.randomUUID)()}.aof`),{recursive:!0,force:!0})}function vo(t){let e=t(
-    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var qd=require("node:fs"),fn=require("node:path");var wo="redis.received",Jb=512;function Wr(t){return Ie(fe((0,fn.join)(t,wo)))}async function Zp(t,e,n){let r=await w.open((0,fn.join)(t,wo),qd.constants.O_WRONLY|
-    qd.constants.O_CREAT,432);try{await r.writeFile(Ae(e).padEnd(Jb)),n&&await r.sync()}finally{await r.close()}n&&await he(t)}async function bo(t){w.existsSync((0,fn.join)(
+    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var qd=require("node:fs"),fn=require("node:path");var wo="redis.received",Qb=512;function Wr(t){return Ie(fe((0,fn.join)(t,wo)))}async function Zp(t,e,n){let r=await w.open((0,fn.join)(t,wo),qd.constants.O_WRONLY|
+    qd.constants.O_CREAT,432);try{await r.writeFile(Ae(e).padEnd(Qb)),n&&await r.sync()}finally{await r.close()}n&&await he(t)}async function bo(t){w.existsSync((0,fn.join)(
     t,wo))&&await Ne((0,fn.join)(t,wo),!1)}async function Ro(t,e){let n=Wr(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,...o}=n;if((0,fn.basename)(
     e.base)!==r)return o;let i=e.increments.reduce((a,{end:d})=>a+d,(await w.stat(e.base)).size);return{...o,offset:o.offset+i-s}}var te=require("node:path");var ef=require("node:fs/promises"),Ur=require("node:path");async function tf(t,e){await cf(t,{position:e,files:await Gd(t)})}async function nf(t){let e=(0,Ur.join)(t,"redis");await w.rm((0,Ur.join)(e,ie),{force:!0});let{
     bavail:n,bsize:r}=await(0,ef.statfs)(e);return n*r}function rf(t,e){return cf(t,{reason:e})}async function sf(t){w.existsSync(kr(t))&&await Ne(kr(t),!1)}async function of(t,e){
@@ -477,12 +477,12 @@ data:
     e server stopped"};let{fault:o}=await Qe(Yd(t),e);return o===void 0?{snapshot:n}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function af(t,e){let{
     position:n,files:r}=df(t),s=Yd(t);if(!(!n||!w.existsSync(s.path))&&!(!e&&r===await Gd(t).catch(()=>"")))return qn(t,"replaced-last-snapshot",s)}function df(t){return Ie(
     N(kr(t)))??{}}function cf(t,e){return J(kr(t),Ae(e))}async function Gd(t){let e=await De({format:"append-only",path:(0,Ur.join)(t,"redis",ce)});return`${await De(
-    Yd(t))} ${e}`}function Yd(t){return{format:"snapshot",path:(0,Ur.join)(t,"redis",ie)}}var Zb=65536,eR=/^temp-.*\.(rdb|aof|manifest)$/,tR=8*2**20,Eo=`${ce}.salvaged`,lf=`${ie}.superseded`,mn="appendonly.aof.1.base.rdb",hn="appendonly.aof.1.incr.ao\
+    Yd(t))} ${e}`}function Yd(t){return{format:"snapshot",path:(0,Ur.join)(t,"redis",ie)}}var Jb=65536,Zb=/^temp-.*\.(rdb|aof|manifest)$/,eR=8*2**20,Eo=`${ce}.salvaged`,lf=`${ie}.superseded`,mn="appendonly.aof.1.base.rdb",hn="appendonly.aof.1.incr.ao\
     f",Yn=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,te.join)(e,"redis"),this.aofDir=(0,te.join)(
     this.dir,ce)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Kd(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
     s.base===(0,te.join)(this.dir,ie))return o;let d=await af(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await w.
-    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=tR||void 0;return{...o,data:{...o.data,isLarge:l,...await of(this.dataDir,e)}}}async read(e,n,r){
+    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=eR||void 0;return{...o,data:{...o.data,isLarge:l,...await of(this.dataDir,e)}}}async read(e,n,r){
     let s=(0,te.join)(this.aofDir,we);for(;;){let o=fe(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),fe(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
     persistent)return[];await sf(this.dataDir);let s=(0,te.join)(this.dir,Eo),o=w.existsSync(s),i=await le(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
     aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await De(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
@@ -508,36 +508,36 @@ data:
     Ce(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){await Ne(Ce(this.dataDir,
     "outdated"),!1),await $t(this.aofDir,async n=>{await Pr(e,(0,te.join)(n,mn)),await J((0,te.join)(n,hn),""),await J((0,te.join)(n,we),jn({base:mn,increments:[hn]}))}),
     await w.rm(e),this.log(g("data-converted",{from:ie,to:ce}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.readdir(n).
-    catch(()=>[])){let s=r===Eo||!this.persistent&&n===this.dir&&r===ie;if(!eR.test(r)&&!s)continue;let o=(0,te.join)(n,r),{size:i}=await w.stat(o).catch(()=>({size:0}));
+    catch(()=>[])){let s=r===Eo||!this.persistent&&n===this.dir&&r===ie;if(!Zb.test(r)&&!s)continue;let o=(0,te.join)(n,r),{size:i}=await w.stat(o).catch(()=>({size:0}));
     await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Kd(t){let e=(0,te.join)(
-    t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(Zb)).finally(()=>n.close())}catch(n){let{code:r}=n;
+    t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(Jb)).finally(()=>n.close())}catch(n){let{code:r}=n;
     throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full`)}finally{
     await w.rm(e,{force:!0}).catch(()=>{})}}var Ao=`${ce}.staged`;function uf(t,e){return $t((0,At.join)(t,"redis",Ao),e)}function Br(t){return w.existsSync((0,At.join)(t,"redis",Ao))}async function Mo(t){
     Br(t)&&await Et(t,Ao)}async function pf(t,e,n){let r=(0,At.join)(t,"redis"),s=e.there&&e.fault===void 0?await le(t):void 0,o=s&&await qn(t,`replaced-in-epoch-${n}`);
     if(await J(an(t),"shortened"),await bo(t),s)for(let i of[s.format==="snapshot"?ce:ie,(0,At.basename)(s.path)])w.existsSync((0,At.join)(r,i))&&await Et(t,i);return await w.
     rename((0,At.join)(r,Ao),(0,At.join)(r,Eo)),o}function Oo({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":nR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function nR(t){return t===1?"1 key":`${t} keys`}function m(t,e,n=rR){return{memory:t,orders:[],needs:n,why:e}}var rR={};function Hr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    The ${e.keys===void 0?"data":tR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function tR(t){return t===1?"1 key":`${t} keys`}function m(t,e,n=nR){return{memory:t,orders:[],needs:n,why:e}}var nR={};function Hr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
     return`${Oo({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
     erver that has data."}function yn(t){let e=Rt(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function ff(t){if(M(t))return t.override?t.plan.
     ordinal:_(t).find(({hasOverride:e})=>e)?.ordinal}function mf(t,e){if(!yn(t))return!1;if(Rt(t)?.loadsCopy)return!e.position?.stream;if(yf(t,e)!==void 0)return!1;
     if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!_(t).some(n)}function hf(t,e){let n=t.
     promoteOrdered&&!e.isPreparing?yf(t,e):void 0;if(n===void 0)return m(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...m(
-    void 0,n),orders:[{do:"forget-promote"}],log:r}}function yf(t,e){return Hr(e,_(t),t.override?.acceptsEmpty||!M(t))}var Xd=3e4,sR=36e4;function Fe(t){return(0,gf.join)(t,"override.json")}function Sf(t,e){return Cn(Fe(t),Ae(e))}var xo=class{constructor(e,n,r){this.settings=e;this.
+    void 0,n),orders:[{do:"forget-promote"}],log:r}}function yf(t,e){return Hr(e,_(t),t.override?.acceptsEmpty||!M(t))}var Xd=3e4,rR=36e4;function Fe(t){return(0,gf.join)(t,"override.json")}function Sf(t,e){return Cn(Fe(t),Ae(e))}var xo=class{constructor(e,n,r){this.settings=e;this.
     log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Ie(N(Fe(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(g("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
     let i=[n,...ee(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===
     n.ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
     s,e,n,r);return l?this.close(l):{...s,isStaged:Br(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
     Server ${o} has returned.`;let i=M(n)?void 0:R(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
-    wn"&&s-e.unixMs<sR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=Xd?"No election was possible.":e.loadsCopy?void 0:Hr(r,ee(n),e.acceptsEmpty))}close(e){
+    wn"&&s-e.unixMs<rR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=Xd?"No election was possible.":e.loadsCopy?void 0:Hr(r,ee(n),e.acceptsEmpty))}close(e){
     q(Fe(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var Mf=require("node:crypto"),Qd=require("node:path");var vf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Kn="\
     propagation-error-behavior";function Po(t){return t?"ignore":"panic-on-replicas"}function wf(t){return t===Kn||Object.hasOwn(vf,t)}var bf="down-after-millisecon\
     ds";function Rf(t){let e=new Map(Object.entries(vf));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());return e}function Ef(t,e){
     let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function Vr(t,e){
-    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var zd="agent:local",oR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",iR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
-    "+sync","+replconf"]},aR="replica:backing-off",Of="local-password",dR=3e3,Af=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function xf(t){let e=(0,Mf.randomBytes)(
-    24).toString("hex");return G((0,Qd.join)(t,Of),e),`user ${zd} on #${rt(e)} ${oR}`}var ko=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,runDir:s}=e.
+    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var zd="agent:local",sR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",oR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
+    "+sync","+replconf"]},iR="replica:backing-off",Of="local-password",aR=3e3,Af=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function xf(t){let e=(0,Mf.randomBytes)(
+    24).toString("hex");return G((0,Qd.join)(t,Of),e),`user ${zd} on #${rt(e)} ${sR}`}var ko=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,runDir:s}=e.
     settings;this.link=new Re({...en(e,r,"role"),keys:{user:zd,get used(){return N((0,Qd.join)(s,Of))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
     ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.epoch===
     e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[Af]:[],{epoch:d}=this.currentLogin(),c=o.
@@ -548,21 +548,21 @@ data:
     if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{settings:o,passwords:i}=this.context,{user:a="",
     password:d=""}=Y(o,"replication",i.used),c=["CONFIG","SET","masteruser",a,"masterauth",d];this.send([c,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){
     let{plan:r,settings:s,passwords:o}=this.context,{password:i="none"}=Y(s,"replication",o.used),a=this.replicaUser(r.strict?e:"any",this.currentLogin().requiredLineage);
-    return["CONFIG","SET","masteruser",n?aR:a,"masterauth",i]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?
+    return["CONFIG","SET","masteruser",n?iR:a,"masterauth",i]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?
     `:${n}`:""}`}replicaUsers(e){return[this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){return["REPLICAOF",this.context.plan.me,String(
     ad)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,He(i,"replication")]),o=s.length>0?s.map(i=>`#${rt(i)}`):
-    ["nopass"];return["ACL","SETUSER",e,"on","resetpass",...o,...iR[this.context.settings.engine]]}send(e,n,r=!1){this.changes++;let s=["CONFIG","SET",Kn,Po(r)],o=[
-    ["CLIENT","KILL","USER",zd,"SKIPME","yes"],s,...e];this.link.runAll(o,dR).then(i=>n(i?"done":"failed"))}};var Pf=2**20,cR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,kf="the server was killed before it had saved a snapshot. If that happens in every update, r\
+    ["nopass"];return["ACL","SETUSER",e,"on","resetpass",...o,...oR[this.context.settings.engine]]}send(e,n,r=!1){this.changes++;let s=["CONFIG","SET",Kn,Po(r)],o=[
+    ["CLIENT","KILL","USER",zd,"SKIPME","yes"],s,...e];this.link.runAll(o,aR).then(i=>n(i?"done":"failed"))}};var Pf=2**20,dR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,kf="the server was killed before it had saved a snapshot. If that happens in every update, r\
     aise pod.terminationGracePeriod",Io=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requested;async request(e){
     let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
     r(g("snapshot-skipped",{},o)),await rf(n.dataDir,o??kf)}async finish(){let{settings:e,log:n}=this.context;if(this.requested){if(!this.lifecycle.hasExitedCleanly(
     this.requested.token))return n(g("snapshot-skipped",{},kf));await tf(e.dataDir,this.requested.position),n(g("snapshot-saved"))}}async configure(e){let n=await this.
-    send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${ke(n)}`;if(this.context.settings.engine==="redis"&&cR.
+    send(["INFO","memory","replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${ke(n)}`;if(this.context.settings.engine==="redis"&&dR.
     test(String(n.reply)))return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=z(String(n.reply)),s=await nf(this.context.settings.dataDir),
     [o,i]=[Number(r.get("used_memory"))/Pf,s/Pf];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the\
      volume`;let a=await this.send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${ke(a)}`;this.requested={token:e,position:Vs(
-    r)}}async send(e){return this.servers.link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Xn=require("node:crypto"),_f=require("node:events"),No=require("node:net"),Nf=require("node:tls");var If=require("node:tls"),lR=22,uR=4e3;function To(t,e,n){let r=setTimeout(()=>t.destroy(),uR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
-    pause().unshift(s);let o=s[0]===lR,i=o?new If.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var pR=200,fR=4e3,mR=16384,Cf=256,Tf=16,hR=/^[0-9a-f]{32}$/,_o=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new Q(bt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
+    r)}}async send(e){return this.servers.link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Xn=require("node:crypto"),_f=require("node:events"),No=require("node:net"),Nf=require("node:tls");var If=require("node:tls"),cR=22,lR=4e3;function To(t,e,n){let r=setTimeout(()=>t.destroy(),lR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
+    pause().unshift(s);let o=s[0]===cR,i=o?new If.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var uR=200,pR=4e3,fR=16384,Cf=256,Tf=16,mR=/^[0-9a-f]{32}$/,_o=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new Q(bt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
     this.server=(0,No.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Cf,await(0,_f.once)(this.server.listen({port:this.props.port,host:e}),
     "listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.
     refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.
@@ -570,79 +570,79 @@ data:
     extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.sessions)n.send(e)}accept(e){let{tls:n}=this.props;
     if(!n){this.open(e);return}To(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
     props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,Nf.connect)({...n,...r}):(0,No.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
-    s.destroy(),br).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),pR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Jd(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=yR(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    s.destroy(),br).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),uR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Jd(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=hR(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
     Jd=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Xn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=bt,this.silentMs>fR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>mR)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(hR.
+    `)}heartbeat(){this.silentMs+=bt,this.silentMs>pR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>fR)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(mR.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Xn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
     `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Tf){let i=Array.from({length:Tf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Xn.createHmac)("sha256",i).update(o).digest("base64url"))}};function yR(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Xn.createHmac)("sha256",i).update(o).digest("base64url"))}};function hR(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>h=>Number.isInteger(h)&&h>=0&&h<f,l=a.settled??
     {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c(Ln(Date.now())))||![r,l.size,...d].every(c(Cf))||!e(r))throw new Error("the report is inv\
     alid");return n}var em=require("node:crypto");var Lf=["active","standby","demoted","fenced"];function Zd(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function Df(t,e){
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function ut(t){let e=t.flatMap(n=>n?.writer??[]);
     return e.find(n=>e.every(r=>Zd(n,r)>=0))}function Ff(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function jf(t){let{version:e,role:n,term:r,
     pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function gn(t){return t?.pair!==
-    void 0}function gR({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function ec(t){return t&&t.role!=="active"&&gR(t)?t.migration?.external:void 0}var Ut="/incarnation",Co="x-signature",qr=8192,Lo=["new","receiving","promoting","active"],Do="A restore is replacing the topology's data. If it was interrupted\
+    void 0}function yR({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function ec(t){return t&&t.role!=="active"&&yR(t)?t.migration?.external:void 0}var Ut="/incarnation",Co="x-signature",qr=8192,Lo=["new","receiving","promoting","active"],Do="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function H(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
     "active"||s!==void 0&&Zd(r,s)<=0}var $f="The nonce is stale: another order was accepted, or the agent has restarted.";var Uf=require("node:events"),Gr=require("node:http");function Wf(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var SR=128,Fo=5e3,vR=15e3,wR=8192,bR=/^(::ffff:)?127\.|^::1$/;async function Bf(t){let e={maxHeaderSize:wR,connectionsCheckingInterval:2*Fo},n=(0,Gr.createServer)(
-    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await ER(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&AR(s,a)});return t.certificate&&
-    RR(n,t.certificate),Wf(n,SR,r=>r.timeout===0),n.headersTimeout=Fo,n.requestTimeout=Fo,n.timeout=Fo,await(0,Uf.once)(n.listen({port:t.port,host:t.host}),"listeni\
-    ng"),n.on("error",()=>{}),n}function RR(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
-    o?To(s,o,r):r(s)})}function ER({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(vR),
-    e[r.path]?.(r);if(s==="POST"&&n)return bR.test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var gR=128,Fo=5e3,SR=15e3,vR=8192,wR=/^(::ffff:)?127\.|^::1$/;async function Bf(t){let e={maxHeaderSize:vR,connectionsCheckingInterval:2*Fo},n=(0,Gr.createServer)(
+    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await RR(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&ER(s,a)});return t.certificate&&
+    bR(n,t.certificate),Wf(n,gR,r=>r.timeout===0),n.headersTimeout=Fo,n.requestTimeout=Fo,n.timeout=Fo,await(0,Uf.once)(n.listen({port:t.port,host:t.host}),"listeni\
+    ng"),n.on("error",()=>{}),n}function bR(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
+    o?To(s,o,r):r(s)})}function RR({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(SR),
+    e[r.path]?.(r);if(s==="POST"&&n)return wR.test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")
     return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(
-    ", ")}`}}function AR(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
+    ", ")}`}}function ER(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
     `)}function jo(t){return{status:t===void 0?200:503,body:t??"ok"}}function Hf(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function $o(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function tc(t,e){let n=()=>Ls(t).setTimeout(e.timeout??0);return(0,Gr.request)(
     {host:t.host,port:t.port,...e,createConnection:n})}function Sn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
     timed out`))),t.on("error",r).on("response",n).end(e)})}async function Vf(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
     s)}return Buffer.concat(n).toString()}async function qf(t){return Vf(await Sn((0,Gr.request)(t)))}var Gf=require("node:path");function Yf(t,e){return Td(Yr(t),e)}async function Kf(t,e){let n=Yr(t);await bp(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Yr(t){return(0,Gf.join)(
-    t,"incarnation.json")}var Mt=/^[\w-]{1,64}$/,MR=/^[\w.:-]{1,253}$/,Xf=/^replaced-\w{1,32}\.rdb$/,OR=["loading","complete","failed"],zf=1e8,xR=2*qr+1024;async function Kr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xR)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    t,"incarnation.json")}var Mt=/^[\w-]{1,64}$/,AR=/^[\w.:-]{1,253}$/,Xf=/^replaced-\w{1,32}\.rdb$/,MR=["loading","complete","failed"],zf=1e8,OR=2*qr+1024;async function Kr(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>OR)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
     parse(n)}}function Qf(t){let e=Ot(t),n={id:ae(e,"id",Mt),nonce:ae(e,"nonce")},r=Xr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
     ace"]);if(r==="writer")return{...n,order:r,writer:rc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:ae(e,"sour\
     ce"),keys:Me(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:ae(e,"file",Xf);return{...n,order:r,keys:Me(e,"keys",0),file:o}}if(r==="record")return{
-    ...n,order:r,load:Zf(e.load)};if(r==="promote")return{...n,order:r,offset:Me(e,"offset",0)};let s={host:ae(e,"host",MR),port:Me(e,"port",1,65535)};return{...n,order:r,
+    ...n,order:r,load:Zf(e.load)};if(r==="promote")return{...n,order:r,offset:Me(e,"offset",0)};let s={host:ae(e,"host",AR),port:Me(e,"port",1,65535)};return{...n,order:r,
     ...s,source:ae(e,"source"),discard:e.discard===!0}}function nc(t){let e=Ot(t);return{phase:Xr(e,"phase",Lo),...e.id!==void 0&&{id:ae(e,"id",Mt)},...e.load!==void 0&&
     {load:Zf(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Me(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Me(e,"promotedIn",0)},...e.hasReceived===
     !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:rc(e.writer)}}}function Jf(t){return{...nc(t),version:1,nonce:ae(Ot(t),"nonce",Mt)}}function Zf(t){let e=Ot(t);
-    return{source:ae(e,"source"),state:Xr(e,"state",OR),...e.problem!==void 0&&{problem:ae(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:ae(e,"verifiedIn",Mt)},
-    ...e.replaces!==void 0&&{replaces:PR(e.replaces)}}}function PR(t){let e=Ot(t),n=e.dump===void 0?void 0:Ot(e.dump);return{id:ae(e,"id",Mt),epoch:Me(e,"epoch",0),
+    return{source:ae(e,"source"),state:Xr(e,"state",MR),...e.problem!==void 0&&{problem:ae(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:ae(e,"verifiedIn",Mt)},
+    ...e.replaces!==void 0&&{replaces:xR(e.replaces)}}}function xR(t){let e=Ot(t),n=e.dump===void 0?void 0:Ot(e.dump);return{id:ae(e,"id",Mt),epoch:Me(e,"epoch",0),
     ...e.keys!==void 0&&{keys:Me(e,"keys",0)},...n&&{dump:{server:Me(n,"server",0),file:ae(n,"file",Xf)}},...e.writer!==void 0&&{writer:rc(e.writer)},...e.missed!==
-    void 0&&{missed:kR(e.missed)}}}function kR(t){let e=Ot(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
+    void 0&&{missed:PR(e.missed)}}}function PR(t){let e=Ot(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
     dinals");return{servers:n,epoch:Me(e,"epoch",0)}}function rc(t){let e=Ot(t);return{version:Me(e,"version",1),role:Xr(e,"role",Lf),term:Me(e,"term",0,zf),...e.pair!==
-    void 0&&{pair:ae(e,"pair",Mt)},...e.migration!==void 0&&{migration:IR(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:ae(e,"fo\
+    void 0&&{pair:ae(e,"pair",Mt)},...e.migration!==void 0&&{migration:kR(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:ae(e,"fo\
     llows",Mt)},...e.verifiedIn!==void 0&&{verifiedIn:ae(e,"verifiedIn",Mt)},...e.syncedAt!==void 0&&{syncedAt:Me(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
-    function IR(t){let e=Ot(t);return{direction:Xr(e,"direction",["from","to"]),external:ae(e,"external"),id:ae(e,"id",Mt),startTerm:Me(e,"startTerm",0,zf),...e.origin!==
+    function kR(t){let e=Ot(t);return{direction:Xr(e,"direction",["from","to"]),external:ae(e,"external"),id:ae(e,"id",Mt),startTerm:Me(e,"startTerm",0,zf),...e.origin!==
     void 0&&{origin:ae(e,"origin")}}}function Ot(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function ae(t,e,n=/^/){let r=t[e];
     if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Xr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
     `'${e}' must be one of ${n.join(", ")}`)}function Me(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
-    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var TR=3e3;function Bt(t){let e=Yr(t);try{let n=_d(e);return n&&nc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
+    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var IR=3e3;function Bt(t){let e=Yr(t);try{let n=_d(e);return n&&nc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
     maged state file'.`)}}var Wo=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Bt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
     return(0,em.randomBytes)(8).toString("hex")}save(e,n){let r=Yr(this.context.settings.dataDir),s=Ae(e);this.enqueue(()=>Yf(this.context.settings.dataDir,e).then(
     ()=>n(!0),o=>{this.context.log(W(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(N(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
-    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ut:`${Ut}?after=${n}`,a=AbortSignal.timeout(TR),d=await Sn(
-    tc(o,{path:i,signal:a}));if(d.statusCode===200)return Jf((await Kr(d)).value);d.resume()}};var _R=1e3,Uo=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
+    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ut:`${Ut}?after=${n}`,a=AbortSignal.timeout(IR),d=await Sn(
+    tc(o,{path:i,signal:a}));if(d.statusCode===200)return Jf((await Kr(d)).value);d.resume()}};var TR=1e3,Uo=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
     context.settings,{observed:a}=this.context,d=R(a);if(!s||o||this.isWriting||!d?.isOnDisk||!(e.isWritable?n||r:d.linkUp))return;let c=`${e.epoch} ${d.replicationId}`,
-    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<_R||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
+    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<TR||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
     let p=e.isWritable?bo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{u.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
     let{settings:r,transport:s}=this.context,o=await Qs(r.dataDir),i=z(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
     offset:d}=Vs(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
     let l=Wr(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await Zp(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
-    size:c},u)}};var Bo=8381;var tm=6380,nm=6381;var rm=2e3,NR=0,CR="none",Ho=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(NR,CR,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    size:c},u)}};var Bo=8381;var tm=6380,nm=6381;var rm=2e3,_R=0,NR="none",Ho=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(_R,NR,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
     "SETNAME",e?bd:""])}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>Y(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","\
@@ -664,20 +664,20 @@ data:
     position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,h=f<=om.writing?p:void 0,y=s.position.epoch===a.epoch?
     h:u.estimate,S=a.isWritable?o.strict:!e.isWritable;return a.isWritable&&!S&&e.epoch!==a.epoch&&f>om.idle?!1:ao({term:a,position:u,streamId:d?.id,neededOffset:S?
     0:y},e)}function ic({plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===
-    n.master?r:void 0}function lm({term:t}){return{...t,master:void 0}}var pt=require("node:fs/promises"),Qr=require("node:path");var LR="/etc/redis-sentinel/auth",KC=`${LR}/password`,DR="/etc/redis-sentinel/sentinel-auth",XC=`${DR}/password`;var ac="/etc/redis-sentinel/program",zC=`${ac}/backup.cjs`,QC=`${ac}/mover.cjs`,JC=`${ac}/bridge.cjs`;var qo="/data";var um="certificate",FR="/run/redis-sentinel-exporter",ZC=`${FR}/passwords.json`;var Go=["maxclients","client-output-buffer-limit","maxmemory-clients"];function pm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    n.master?r:void 0}function lm({term:t}){return{...t,master:void 0}}var pt=require("node:fs/promises"),Qr=require("node:path");var CR="/etc/redis-sentinel/auth",YC=`${CR}/password`,LR="/etc/redis-sentinel/sentinel-auth",KC=`${LR}/password`;var ac="/etc/redis-sentinel/program",XC=`${ac}/backup.cjs`,zC=`${ac}/mover.cjs`,QC=`${ac}/bridge.cjs`;var qo="/data";var um="certificate",DR="/run/redis-sentinel-exporter",JC=`${DR}/passwords.json`;var Go=["maxclients","client-output-buffer-limit","maxmemory-clients"];function pm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function Yo(t){return 1.1*t+16*2**20}function ye(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
     return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function dc(t){return`${Math.round(t*100)}%`}function cc({usedMemory:t,maxmemory:e}){return e===0?ye(t):`${ye(
-    t)} of ${ye(e)} (${dc(t/e)})`}var Ko=900,zr=1e3,fm=60,gm=.9,jR=.8,uc=.15,$R=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,WR=.05,pc=4*2**20,Xo=100,UR=10,BR=14,mm=5,HR=60,Sm={
+    t)} of ${ye(e)} (${dc(t/e)})`}var Ko=900,zr=1e3,fm=60,gm=.9,FR=.8,uc=.15,jR=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,$R=.05,pc=4*2**20,Xo=100,WR=10,UR=14,mm=5,BR=60,Sm={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
     on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:{reason:"SameFolder",message:`The pod ${t.
     otherOwner} uses the same folder as its volume. Two pods would damage each other's files.`}},LauncherUnreachable({unmet:t}){return t?.pipe===void 0?void 0:{reason:"\
     NoPipe",message:`The agent cannot start the server or Sentinel, because the container runtime does not share the named pipe ${t.pipe}.`}},HelloIgnored({unmet:t}){
     return t?.hello===void 0?void 0:{reason:"NotAccepted",message:`The Sentinel ${t.hello}. After a failover, it may keep sending clients to the old master.`}},VolumeFull({
     volume:t}){return!t||t.available>=pc?void 0:{reason:"NoSpace",message:`The volume is full: ${ye(t.available)} of ${ye(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,
-    stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<UR))return{reason:"Stalled",message:`The data volume has\
+    stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<WR))return{reason:"Stalled",message:`The data volume has\
      completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){if(!t||e===void 0)return;let{residentMemory:r,
     usedMemory:s,maxmemory:o}=t,i=`The server occupies ${ye(r)} of its limit of ${ye(e)}, for ${ye(s)} of data.`;if(n!==void 0)return{reason:"MaxmemoryLowered",message:`${i}\
-     To prevent an OOM kill, the agent has lowered maxmemory from ${ye(n)} to ${ye(o)}.`};let a=Math.max(jR*e,Yo(o));return r>a?{reason:"NearLimit",message:i}:void 0},
+     To prevent an OOM kill, the agent has lowered maxmemory from ${ye(n)} to ${ye(o)}.`};let a=Math.max(FR*e,Yo(o));return r>a?{reason:"NearLimit",message:i}:void 0},
     MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;if(!(n<fm&&hm(e))&&t.refusal?.reason!=="OOM")return;
     let o=`Writes fail with OOM: the master uses ${cc(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=fm?{reason:"OOM",message:o}:{reason:"SubscribeRef\
     used",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients find no master.`}},ClientLimitReached({master:t,workload:e}){
@@ -703,31 +703,31 @@ data:
     zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers\
     .`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>Ko)return;let e=t.ms>0?"Forward":"Back",n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's\
      clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<Xo))return{reason:"SlowFsync",message:`The disk is slow: an fsync\
-     on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=BR)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"E\
+     on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=UR)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"E\
     xpired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){
     return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({
     workload:t}){if(!(!t||t.canEvict||!hm(t)))return{reason:"NearlyFull",message:`The server uses ${cc(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){
     if(!(!t||t.clients<=gm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients} of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||
     t.available>=uc*t.size?void 0:{reason:"NearlyFull",message:`Only ${dc(t.available/t.size)} of the volume (${ye(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.
-    kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>$R.test(o));if(!r&&n<=WR*t.size)return;let s=`Copies of old data use ${ye(n)} of ${ye(t.size)} in ${qo}/redi\
+    kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>jR.test(o));if(!r&&n<=$R*t.size)return;let s=`Copies of old data use ${ye(n)} of ${ye(t.size)} in ${qo}/redi\
     s: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may hold writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({
     unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support hard links (${t.linkError}). The agent must copy the data files to keep them, and c\
     annot keep them before a full sync that it has not ordered.`;return{reason:t.linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"\
     Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${qo}/${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);
     return ym(e,n=>`A client set ${n}. The agent has undone that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(
-    ({setting:s,found:o,expected:i})=>`${s} is ${lc(o)} instead of ${lc(i)} (set ${VR(s)})`),...t.map(s=>`the ACL user ${lc(s)} was added (set auth.users)`)];if(n.length===
+    ({setting:s,found:o,expected:i})=>`${s} is ${lc(o)} instead of ${lc(i)} (set ${HR(s)})`),...t.map(s=>`the ACL user ${lc(s)} was added (set auth.users)`)];if(n.length===
     0)return;let r=n.splice(mm).length;return r>0&&n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(
     ", ")}.`}}},fc=Object.keys(Sm);function vn(t){return fc.flatMap(e=>{let n=Sm[e](t);return n?[{type:e,...n}]:[]})}function hm({usedMemory:t,maxmemory:e}){return e>
     0&&t>gm*e}function ym(t,e){if(t.length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).
-    join(" "),message:e(n.join(", and "))}}function lc(t){return JSON.stringify(t.slice(0,HR))}function VR(t){return{maxmemory:"maxmemory","maxmemory-clients":"memo\
-    ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var qR=24*3600*1e3,GR=6e4,YR=2,KR=/\.(rdb|aof)$|^appendonlydir$/,zo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    join(" "),message:e(n.join(", and "))}}function lc(t){return JSON.stringify(t.slice(0,BR))}function HR(t){return{maxmemory:"maxmemory","maxmemory-clients":"memo\
+    ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var VR=24*3600*1e3,qR=6e4,GR=2,YR=/\.(rdb|aof)$|^appendonlydir$/,zo=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
     measure(),this.measuring}async measure(){let e=await(0,pt.statfs)(this.folder).catch(()=>{}),n=(0,Qr.join)(this.folder,"redis"),r=(await Qn(n)).filter(({name:i,
-    ageMs:a})=>zn(i,"uncompared")?a>GR:!zn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await Jr(n,r)},o=(await(0,pt.readdir)(this.folder).catch(()=>[])).filter(
-    i=>KR.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Qn(t){let e=(await(0,pt.readdir)(
+    ageMs:a})=>zn(i,"uncompared")?a>qR:!zn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await Jr(n,r)},o=(await(0,pt.readdir)(this.folder).catch(()=>[])).filter(
+    i=>YR.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Qn(t){let e=(await(0,pt.readdir)(
     t).catch(()=>[])).filter(r=>Hd.test(r)).sort(),n=r=>(0,pt.lstat)((0,Qr.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
-    now()-await n(r)})))}async function mc(t,e=0){let n=await le(t),r=(YR+e)*(n?await Jr(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,pt.statfs)(t);return i*
+    now()-await n(r)})))}async function mc(t,e=0){let n=await le(t),r=(GR+e)*(n?await Jr(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,pt.statfs)(t);return i*
     s-r>=uc*o*s}async function vm(t,e){let n=(await Qn((0,Qr.join)(t,"redis"))).filter(({name:r})=>zn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
-    o.ageMs)){let o=s>=qR;if(!o&&await mc(t))return!0;await Et(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function Jr(t,e){
+    o.ageMs)){let o=s>=VR;if(!o&&await mc(t))return!0;await Et(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function Jr(t,e){
     let n=0;for(let r of e){let s=(0,Qr.join)(t,r),o=await(0,pt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await Jr(s,await(0,pt.readdir)(s).catch(()=>[])):o?.size??
     0}return n}var Qo=require("node:path");var hc="held",Jo=class{constructor(e){this.dataDir=e;this.folder=(0,Qo.join)(e,"redis",hc),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
     return w.existsSync(this.folder)?Gn(this.folder):void 0}async currentVersion(){return pn(await le(this.dataDir))}heldVersion(){return pn(this.source)}async areComplete(){
@@ -735,7 +735,7 @@ data:
     e.format!==n?.format?!0:e.format==="snapshot"?await pn(e)!==await pn(n):(await vt(e.path)).base!==(await vt(n.path)).base:!1}async hold(e,n){let r=await le(this.
     dataDir);r&&await Vd(r,this.folder,e,n)}async release(){this.source&&await Et(this.dataDir,hc)}async keep(e){for(let n of await w.readdir(this.folder))await Wt(
     (0,Qo.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,Qo.join)(this.folder,So)),await $r(this.dataDir,hc,e)}readNote(){return Ie(
-    fe(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",St);await n.writeFile(Ae(e)).finally(()=>n.close())}};var XR=6e4,zR=500,QR=1e3,ei=class{constructor(e){this.props=e;this.held=new Jo(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
+    fe(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",St);await n.writeFile(Ae(e)).finally(()=>n.close())}};var KR=6e4,XR=500,zR=1e3,ei=class{constructor(e){this.props=e;this.held=new Jo(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
     await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?im(o,i,e==="snapshot",c):void 0,!this.note)
     return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,lt(o)),f=!s.isChosen()&&!this.isInherited(
@@ -750,7 +750,7 @@ data:
     e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!yc(o))return;let{replicationId:i,streamOffset:a=0}=o,d=[e.server.run,s.
     term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,this.discardedId].
     join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.stream,offset:a}});
-    return}this.checked={state:l,dueAt:n+XR},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+zR}})}holdAllWrites(){let{held:e,props:n}=this;
+    return}this.checked={state:l,dueAt:n+KR},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+XR}})}holdAllWrites(){let{held:e,props:n}=this;
     return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(()=>this.holdCurrentFiles()),
     await e.areComplete()||await e.hold(!0))}).catch(gc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),o=s!==await n.heldVersion(),i=o||
     !e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!yc(i))throw new Error("the server has not written its data to disk yet");if(i.role==="replica"&&
@@ -761,7 +761,7 @@ data:
     offset:s}=jr(await Ge(n.path,0,ln))??{};return Vo(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
     props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await vm(n,this.props.log),o=(await w.readdir((0,Zo.join)(n,"redis"))).filter(i=>zn(i,
-    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+QR)),this.isCheckingCopies=
+    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+zR)),this.isCheckingCopies=
     !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ic(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!oc(
     o,i,d))return;let c=(0,Zo.join)(n,"redis",e),l=Ie(fe((0,Zo.join)(c,So))),u=await Qe(Gn(c),"",l?.incarnation),p=l&&u.fault===void 0&&cm(o,a,d,l,u),f=await $r(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.strict?0:void 0;
@@ -778,19 +778,19 @@ data:
     e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Ce(this.dataDir,e);s?await J(o,await Qs(this.dataDir)):await Ne(o,n),this.cached.set(e,n)}};function Rm(t,e){let n=R(t);if(!n)return;if(ze(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
     0)>0}var Em="replica-serve-stale-data",Am=`${Em} no`,ii=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
     context,{server:r}=e,s=Rm(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
-    mayServe:s},o.ask(["CONFIG","SET",Em,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var Mm=require("node:path");var JR=1e3,ai=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    mayServe:s},o.ask(["CONFIG","SET",Em,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var Mm=require("node:path");var QR=1e3,ai=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,Mm.join)(this.context.settings.runDir,vu);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
-    cannot write ${r}: ${s.message}`)),this.retryAt=e+JR,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...Y(e,"gatewa\
+    cannot write ${r}: ${s.message}`)),this.retryAt=e+QR,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...Y(e,"gatewa\
     y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Om(t){return t.podIps?[...new Set([
     t.local,...t.podIps])].join(" "):Fs(t)}function xm({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var ZR=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],eE=1e3,tE=1e4,Sc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e;this.link=new Re({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?eE:tE,r=et(this.attemptAt,n);
+    void 0?["-client|capa"]:[]]}var JR=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ZR=1e3,eE=1e4,Sc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e;this.link=new Re({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?ZR:eE,r=et(this.attemptAt,n);
     return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),et(e,n))}};function Pm(t,e){let{settings:n,
-    plan:r}=t,s=Ar(t,r.hasSentinel?n.local:r.nearest);return new Sc(s,ZR,e)}var Fm=require("node:fs"),jm=require("node:http");var je=require("node:fs"),Nm=require("node:net"),Zn=require("node:path"),Cm=require("node:tls");var km=require("node:fs"),Im=require("node:net"),Tm=require("node:path");function xt(t){return t.replace(/\.$/,"")}function _m(t){try{let[e=[],n=[]]=(0,km.readFileSync)(
+    plan:r}=t,s=Ar(t,r.hasSentinel?n.local:r.nearest);return new Sc(s,JR,e)}var Fm=require("node:fs"),jm=require("node:http");var je=require("node:fs"),Nm=require("node:net"),Zn=require("node:path"),Cm=require("node:tls");var km=require("node:fs"),Im=require("node:net"),Tm=require("node:path");function xt(t){return t.replace(/\.$/,"")}function _m(t){try{let[e=[],n=[]]=(0,km.readFileSync)(
     vc(t),"utf8").split(`
     `).map(s=>s.split(" ").filter(o=>(0,Im.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
     function vc({runDir:t}){return(0,Tm.join)(t,"located")}function di(t,e){let n=(r,s)=>r.map((o,i)=>[xt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var nE=/^tls\.([0-9a-f]{16})$/,ci=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    sentinels,e.sentinels)])}var tE=/^tls\.([0-9a-f]{16})$/,ci=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get secureContext(){return this.context}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.
     id),clients:e,transition:n}}activate(e){let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){
     return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,Nm.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
@@ -798,41 +798,41 @@ data:
     TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,je.rmSync)(a,{recursive:!0,force:!0}),(0,je.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
     (0,je.writeFileSync)((0,Zn.join)(a,ne[d]),c,{mode:384});try{(0,je.renameSync)(a,i)}catch(d){if((0,je.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
     includes(d.code??""))throw d}return G((0,Zn.join)(this.settings.runDir,um),(0,Zn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,je.readdirSync)(this.settings.
-    runDir)){let[,r]=nE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,je.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Zn.join)(this.settings.runDir,
+    runDir)){let[,r]=tE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,je.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Zn.join)(this.settings.runDir,
     `tls.${e}`)}};function wc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function Lm(t,e){return Pt(t)?{servers:t.servers.map(xt),sentinels:t.sentinels.map(xt)}:
     e}function er(t,{clients:e}){return{host:es(t),asClient:e!=="none",now:Date.now()}}function es({hasServer:t,servers:e,sentinels:n,ordinal:r}){return xt((t?e:n)[r])}
-    function Pt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var Dm=1e3,rE=1e3,sE="/-/reload";function $m({exporter:t},e){t&&!(0,Fm.existsSync)(t.passwordsFile)&&Wm(t.passwordsFile,"{}",e)}var li=class{constructor(e,n,r,s){
+    function Pt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var Dm=1e3,nE=1e3,rE="/-/reload";function $m({exporter:t},e){t&&!(0,Fm.existsSync)(t.passwordsFile)&&Wm(t.passwordsFile,"{}",e)}var li=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
     let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Dm&&(this.triedAt=e,s&&Wm(
     n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Dm:1/0}fileContent(){let{
     local:e,redisPort:n,sentinelPort:r}=this.settings,s=Pt(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
     o).flatMap(([a,d])=>{let{user:c,password:l}=Y(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:sE,timeout:rE,
+    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:rE,timeout:nE,
     agent:!1},s=await Sn((0,jm.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Wm(t,e,n){
     try{return G(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function ui({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function pi({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var Bm=1e4,ts=1e3,oE=2,iE=10,aE=5,dE=5e3;function Rc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Hm(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return cE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?qm(i,s,r.value,"a new password"):r.value===o?lE(t,i,o,n):uE(t,i,n)}function cE(t,e){if(t.ignored===e)return Gm(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function lE(t,e,n,r){
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var Bm=1e4,ts=1e3,sE=2,oE=10,iE=5,aE=5e3;function Rc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Hm(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return dE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?qm(i,s,r.value,"a new password"):r.value===o?cE(t,i,o,n):lE(t,i,n)}function dE(t,e){if(t.ignored===e)return Gm(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function cE(t,e,n,r){
     let{orders:s,log:o,memory:i}=Vm(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
     return Um(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
     length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+Bm)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=oE*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:Um(t,f,n,o,"all members accept the new password")}function uE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Vm(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Gm(o.memory,"the Secret was changed back"):{...o,...bc(t)}:pE(t,o,n)}function pE(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%iE===
-    aE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...bc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=dE;(u||
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=sE*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:Um(t,f,n,o,"all members accept the new password")}function lE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Vm(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Gm(o.memory,"the Secret was changed back"):{...o,...bc(t)}:uE(t,o,n)}function uE(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%oE===
+    iE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...bc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=aE;(u||
     h)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*ts>a+Bm,S=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:bc(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:h?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
     function bc({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Vm(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
     log:s,memory:{...o,isLogged:!0}}}function Um(t,e,n,r,s){return{...qm(e,n,t.used,s),log:r}}function qm({surveyedAt:t},e,n,r){return{memory:{...Rc(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Gm(t,e){return{memory:t,orders:[],why:e}}var fE=3e3,mE=4,fi=class{constructor(e,n=Hm){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Rc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Gm(t,e){return{memory:t,orders:[],why:e}}var pE=3e3,fE=4,fi=class{constructor(e,n=Hm){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Rc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return et(this.checkedAt,this.status.state==="stab\
-    le"?fE:ts)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<mE;u++){let{used:p,accepted:f}=n.active,
+    le"?pE:ts)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<fE;u++){let{used:p,accepted:f}=n.active,
     h={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:b=[],why:A,isStable:v}=this.decide(h,this.
     memory,l),E=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let k=S.find(X=>X.do==="activate");if(!k){for(let X of S)
     this.execute(X);return}if(!n.activate(k.used,k.accepted)){this.memory=E;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
@@ -869,17 +869,17 @@ data:
     reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=Ec(this.context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(
     ({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&this.pending[e].delete(s)})}}};var yi=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var hE=2e3,Km=2e3,gi=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new Q(hE);tick(e){let n=R(this.context.observed)?.
+    void 0&&this.redis.order("check",e)}catch{}}};var mE=2e3,Km=2e3,gi=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new Q(mE);tick(e){let n=R(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Km)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Km)}};var yE=6e4,gE=5e3,SE=500,Si=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
-    this.dueAt&&(this.dueAt=et(e,this.aheadMs===void 0?gE:yE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=vE(r,s);let o=Math.abs(this.aheadMs??0)>=zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Km)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Km)}};var hE=6e4,yE=5e3,gE=500,Si=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    this.dueAt&&(this.dueAt=et(e,this.aheadMs===void 0?yE:hE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=SE(r,s);let o=Math.abs(this.aheadMs??0)>=zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=SE&&Number.isFinite(o)?o-(n+s)/2:void 0}};function vE(t,e){let n=e.
+    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=gE&&Number.isFinite(o)?o-(n+s)/2:void 0}};function SE(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var Xm=require("node:path");var wE=6e4,bE=65536,vi=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new Q(wE);get bytes(){return this.
+    t-o)?t-s:t-o}var Xm=require("node:path");var vE=6e4,wE=65536,vi=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new Q(vE);get bytes(){return this.
     status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,Xm.join)(
-    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-bE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
+    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-wE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
     d)}catch{}}};var zm=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Qm(t){let e=o=>se(t,o,0),n=(o,i)=>se(Sr(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
@@ -889,41 +889,41 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var oh=require("node:path");var Oc=require("node:path");var RE=.75,EE=.85,AE=.1,ME=.01,OE=16*2**20;function Ac({limit:t,configured:e,isCache:n}){return Math.max((n?RE:EE)*t,Yo(e))}function Jm(t,e,n){let r=[t,...e],{configured:s,
-    current:o}=n,i=Ac(n);if(o===s&&r.every(({occupied:c})=>c<=i))return s;let a=r.map(({used:c,dataset:l,occupied:u})=>Math.max(c+i-u,c-l+AE*s)),d=Math.floor(Math.min(
-    s,Math.max(Math.min(...a),t.used-OE)));return d<s&&Math.abs(d-o)<ME*s?o:d}var nh="maxmemory-lowered.json",xE=4e5,Mc=100,Zm=1e4,PE=2**18,kE=2e3,eh=["INFO","memory","replication"];function rh(t){return JSON.parse(N((0,Oc.join)(t,nh))??"\
+    "rejected_connections")}}}var oh=require("node:path");var Oc=require("node:path");var bE=.75,RE=.85,EE=.1,AE=.01,ME=16*2**20;function Ac({limit:t,configured:e,isCache:n}){return Math.max((n?bE:RE)*t,Yo(e))}function Jm(t,e,n){let r=[t,...e],{configured:s,
+    current:o}=n,i=Ac(n);if(o===s&&r.every(({occupied:c})=>c<=i))return s;let a=r.map(({used:c,dataset:l,occupied:u})=>Math.max(c+i-u,c-l+EE*s)),d=Math.floor(Math.min(
+    s,Math.max(Math.min(...a),t.used-ME)));return d<s&&Math.abs(d-o)<AE*s?o:d}var nh="maxmemory-lowered.json",OE=4e5,Mc=100,Zm=1e4,xE=2**18,PE=2e3,eh=["INFO","memory","replication"];function rh(t){return JSON.parse(N((0,Oc.join)(t,nh))??"\
     null")??void 0}function sh(t,e){let n=rh(t);return n?.run===e?n?.configured:void 0}var wi=class{constructor(e){this.context=e;this.lowering=rh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
     Zm));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
     eh);if(!o||typeof i!="string")return Mc;let a=z(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=th(a),u=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
-    kE),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},h=a.get("role")==="master"?Jm(l,u,f):c;await this.
+    PE),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},h=a.get("role")==="master"?Jm(l,u,f):c;await this.
     apply(o,h,c);let y=[{...l,address:e.me},...u];for(let{address:v,resident:E}of y)E>Ac(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=h<c,b=se(a,"master\
-    _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=PE)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?Mc:Math.min(
-    Zm,Math.max(Mc,A/xE))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
+    _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=xE)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?Mc:Math.min(
+    Zm,Math.max(Mc,A/OE))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
     i)?.replyTo(eh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...th(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
     o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Oc.join)(s.runDir,nh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
     G(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(q(i),this.lowering=
     void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function th(t){let e=s=>se(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
-    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var IE="server-baseline.json",TE=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function ih(t,e,n){let r=await _E(t,n);if(!r)return;let s=NE(r,(0,oh.join)(e,IE)),o=`${sh(e,n)??
+    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var kE="server-baseline.json",IE=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function ih(t,e,n){let r=await TE(t,n);if(!r)return;let s=_E(r,(0,oh.join)(e,kE)),o=`${sh(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
-    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function _E(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
-    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!wf(o)&&!TE.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
-    qs)),settings:Object.fromEntries([...Ee(r)].filter(([o])=>s(o)))}}function NE(t,e){let n=JSON.parse(N(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
-    t)}var rs=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[se(e,"unexpected_error_replies",0),CE(
+    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function TE(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
+    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!wf(o)&&!IE.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
+    qs)),settings:Object.fromEntries([...Ee(r)].filter(([o])=>s(o)))}}function _E(t,e){let n=JSON.parse(N(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
+    t)}var rs=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[se(e,"unexpected_error_replies",0),NE(
     e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
     filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
-    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function CE(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function NE(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
     return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),se(Sr(r),"failed_calls",0)]))}var xc=6e4,ah=xc+1e4,dh=5e3,bi=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
     i.at<ah),n-(this.baselines.at(-1)?.at??-1/0)>=dh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>ah)return;let{at:n,workload:r}=this.
     latest,s=this.baselines.findLast(i=>n-i.at>=dh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
-    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var LE=500,tr=1500,DE=["SET",it,"","XX"],Ri=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new bi;refusal;changedUsers=[];runtimeChanges;rejected=new rs;run;firstPermissions=new Map;readings=new Q(
+    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var CE=500,tr=1500,LE=["SET",it,"","XX"],Ri=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new bi;refusal;changedUsers=[];runtimeChanges;rejected=new rs;run;firstPermissions=new Map;readings=new Q(
     xc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
     new rs),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    LE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    CE?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
     return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...zm],tr);if(e?.kind!=="reply")return;let n=z(String(e.reply)),r=Qm(
     n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
     let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
@@ -933,32 +933,32 @@ data:
     i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
     firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
     get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Re(en(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(DE,tr);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
+    this.context.settings.local,"test-write")),n=await e.request(LE,tr);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
     n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=ke(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
     "LIST"],tr),[n]=e?.kind==="reply"?ro(jt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function ch(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function lh(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=FE(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=DE(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:l}}}function FE({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
-    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var uh=require("node:dns/promises"),kt=require("node:fs"),Pc=require("node:net"),Ht=require("node:path"),kc=require("node:timers/promises");var jE="hosts",$E=500;async function ph(t){let{settings:e,resolve:n=mh,everyMs:r=$E}=t,s=_m(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    outdatedSince:a,restartReason:l}}}function DE({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
+    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var uh=require("node:dns/promises"),kt=require("node:fs"),Pc=require("node:net"),Ht=require("node:path"),kc=require("node:timers/promises");var FE="hosts",jE=500;async function ph(t){let{settings:e,resolve:n=mh,everyMs:r=jE}=t,s=_m(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,kc.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
     ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return fh(e,
     l),l}function fh(t,{servers:e,sentinels:n}){G(vc(t),`${e.join(" ")}
     ${n.join(" ")}
     `)}async function mh(t){return(0,Pc.isIP)(t)!==0?t:(await(0,uh.lookup)(t)).address}function hh(t,e){let n=[...di(t,e)].filter(([s])=>(0,Pc.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,Ht.join)(t.runDir,jE);(0,kt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,kt.rmdirSync)(r),(0,kt.writeFileSync)(r,`${["127.0.0.1 lo\
+    o])=>`${o} ${s}`),r=(0,Ht.join)(t.runDir,FE);(0,kt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,kt.rmdirSync)(r),(0,kt.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var WE=5e3,Ic="former-addresses.json",Tc="sentinel.outdated";function Ei(t){return JSON.parse(N((0,Ht.join)(t,Ic))??"{}")}function yh(t){return(0,kt.existsSync)(
+    `,{mode:420})}var $E=5e3,Ic="former-addresses.json",Tc="sentinel.outdated";function Ei(t){return JSON.parse(N((0,Ht.join)(t,Ic))??"{}")}function yh(t){return(0,kt.existsSync)(
     (0,Ht.join)(t,Ic))}function gh(t){return(0,kt.existsSync)((0,Ht.join)(t,Tc))}function Sh(t){q((0,Ht.join)(t,Tc))}async function vh(t,e){let{settings:n,resolve:r=mh,
-    everyMs:s=WE}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Ei(n.runDir)),c;for(;;){
+    everyMs:s=$E}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Ei(n.runDir)),c;for(;;){
     await(0,kc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=ch({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return UE(n,a,u.adopt),u.adopt}}function UE(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    now()},c);if(c=u.pending,!!u.adopt)return WE(n,a,u.adopt),u.adopt}}function WE(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
     entries(Ei(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,Ht.join)(r,Ic),JSON.stringify(Object.fromEntries(a))),Qt((0,Ht.join)(r,Tc),"");let d=c=>c.
-    map(l=>s[l]);fh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var BE=1e3,Ai=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new Q(BE);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    map(l=>s[l]);fh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var UE=1e3,Ai=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new Q(UE);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
     context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=lh(
     d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
@@ -969,32 +969,32 @@ data:
     hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
     askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:gh(e.runDir)||r.isFormer(
     a),listsFormerReplica:dt(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
-    tence"]);return typeof n=="string"?Bs(n):void 0}};var wh=1e4,HE=5e3;function bh(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=HE?_c({staleVoteSince:o},
+    tence"]);return typeof n=="string"?Bs(n):void 0}};var wh=1e4,BE=5e3;function bh(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=BE?_c({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[g("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
     le master_down votes"}:_c({},"the local Sentinel has no stale master_down vote"):_c({},"the local Sentinel does not reply, considers the master down, or is in a\
      failover")}function _c(t,e){return{memory:t,orders:[],why:e}}var Mi=class{constructor(e,n=bh){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new Q(wh);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
-    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var VE=1e4,qE="0".repeat(40),Oi=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
+    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var HE=1e4,VE="0".repeat(40),Oi=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
-    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=at(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>GE(this.context,c)),d=i&&(a||await this.
+    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=at(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>qE(this.context,c)),d=i&&(a||await this.
     listsStaleReplica(o));e({seesMasterUp:i,others:Er(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
     redisPort:o}=n,i=r.sentinels.link(e.nearest),a=Er(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
-    let u=[qE,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
+    let u=[VE,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
     replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=nd(z(String(a)));return dt(o).filter(c=>c.flags.includes("s_down")&&!pi(this.context,c)).some(({host:c,
-    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function GE(t,e){let n=Ee(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!ui(t,r)&&Number(n.get("last-h\
-    ello-message"))>VE}var Oh=require("node:fs"),xh=require("node:path");function xi(t,e){let n=Rh(t),r=Rh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Eh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Rh(t){return t.split("-",1).join().split(".").map(Number)}var YE={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function qE(t,e){let n=Ee(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!ui(t,r)&&Number(n.get("last-h\
+    ello-message"))>HE}var Oh=require("node:fs"),xh=require("node:path");function xi(t,e){let n=Rh(t),r=Rh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Eh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Rh(t){return t.split("-",1).join().split(".").map(Number)}var GE={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}},
-    Ah={redis:"8.2.2",valkey:"8.1.4"};function KE(t){return YE[t]}function XE(t,e,n){let r=KE(t);return!r||r.engine===e&&xi(n,r.version)}function Mh(t,e,n){let r=t.
+    Ah={redis:"8.2.2",valkey:"8.1.4"};function YE(t){return GE[t]}function KE(t,e,n){let r=YE(t);return!r||r.engine===e&&xi(n,r.version)}function Mh(t,e,n){let r=t.
     split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>XE(i,e,n));return r.filter(s).join(`
-    `)}var zE=5e3,Pi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,Oh.readFileSync)((0,xh.join)(e.settings.configDir,"redis.conf"),"u\
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>KE(i,e,n));return r.filter(s).join(`
+    `)}var XE=5e3,Pi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,Oh.readFileSync)((0,xh.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
-    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+zE,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
+    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+XE,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
     r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=Ah[n];if(!xi(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Ii=require("node:fs"),is=require("node:fs/promises"),os=require("node:path");var Ph=5e3,ss=2e3,QE="keep-settings",ki=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Ii.readFileSync)((0,os.join)(s.configDir,
+    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Ii=require("node:fs"),is=require("node:fs/promises"),os=require("node:path");var Ph=5e3,ss=2e3,zE="keep-settings",ki=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Ii.readFileSync)((0,os.join)(s.configDir,
     i),"utf8");r.hasServer&&(this.expectedServer=Rf(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Ef(o("sentinel.conf"),s.quorum))}context;host;checks=new Q(
     Ph);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
     ...r})=>{let s=r.isRestored?Ko*1e3:2*Ph;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
@@ -1018,25 +1018,25 @@ data:
     ${c.join(`
     `)}
     `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],ss))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Ii.existsSync)((0,os.join)(r.runDir,QE))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Cc=require("node:net"),Lc=require("node:path");var wn=require("node:crypto"),_h=require("node:fs"),Nh=require("node:net"),Ti=require("node:path");var JE="Create the Secret, or add the missing key to it",ZE="1.3.6.1.5.5.7.3.1",eA="1.3.6.1.5.5.7.3.2";function nr(t,e){let n={};for(let[i,a]of Object.entries(ne))
+    let{settings:r,clock:s}=this.context,o=!(0,Ii.existsSync)((0,os.join)(r.runDir,zE))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Cc=require("node:net"),Lc=require("node:path");var wn=require("node:crypto"),_h=require("node:fs"),Nh=require("node:net"),Ti=require("node:path");var QE="Create the Secret, or add the missing key to it",JE="1.3.6.1.5.5.7.3.1",ZE="1.3.6.1.5.5.7.3.2";function nr(t,e){let n={};for(let[i,a]of Object.entries(ne))
     try{n[i]=(0,_h.readFileSync)((0,Ti.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Ti.join)(t,a)} cannot be read (${c}). Make it read\
-    able for the pod's group`}:{missing:!0,fault:`${(0,Ti.join)(t,a)} is missing. ${JE}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:tA({cert:r,key:s,ca:o},
-    e)}}catch(i){return{fault:i.message}}}function tA(t,{host:e,asClient:n,now:r}){let s=kh(t.cert,ne.cert),o=kh(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(nA(t.key)))
-    throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=rA(s,o);for(let c of a)sA(c,r);
-    oA(i,e),iA(i,n);let d=(0,wn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    able for the pod's group`}:{missing:!0,fault:`${(0,Ti.join)(t,a)} is missing. ${QE}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:eA({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function eA(t,{host:e,asClient:n,now:r}){let s=kh(t.cert,ne.cert),o=kh(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(tA(t.key)))
+    throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=nA(s,o);for(let c of a)rA(c,r);
+    sA(i,e),oA(i,n);let d=(0,wn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
     parse(c)))}}function kh(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
     o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new wn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function nA(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,wn.createPrivateKey)(
-    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function rA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Ih(d,o));
+     damaged`)}})}function tA(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,wn.createPrivateKey)(
+    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function nA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Ih(d,o));
     if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&Ih(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
     `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${Dh(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
-    ficate`)}function Ih(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function sA({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+    ficate`)}function Ih(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function rA({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
     cate ${Dh(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${Th(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${Th(t)}. W\
     ait, or correct the node's clock`)}function Ch({cert:t},e){return Lh(new wn.X509Certificate(t),e)}function Lh(t,e){return((0,Nh.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function oA(t,e){if(Lh(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
-    not include this pod's host name ${e}. Its names are ${r}`)}function iA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(ZE))throw new Error("the \
-    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(eA))throw new Error("the certificate is not valid for a cli\
+    e))!==void 0}function sA(t,e){if(Lh(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    not include this pod's host name ${e}. Its names are ${r}`)}function oA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(JE))throw new Error("the \
+    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(ZE))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
     function Th(t){return new Date(t).toISOString().replace(".000Z","Z")}function Dh(t){return`'${(t??"").split(`
     `).join(", ")}'`}function Fh(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
@@ -1050,7 +1050,7 @@ data:
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
     a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
     decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let h of p)n.log(h);for(let h of u)h.do==="load"?n.loadCertificate():
-    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Li=864e5,aA=14*Li,Di=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Ci(
+    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Li=864e5,iA=14*Li,Di=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Ci(
     this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.
     floor((this.tlsStore.current.expiresAt-Date.now())/Li*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
     context.plan}get sentinelRuns(){return this.context.observed.sentinel.state==="running"}get announcesAddresses(){let{plan:e,memberNames:n,transport:r}=this.context,
@@ -1060,33 +1060,33 @@ data:
     if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=nr(s.dir,er(n,s));if(!o){
     i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.
     current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(W(`certifica\
-    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>aA||e-this.warnedAt<Li)return;this.warnedAt=e;let s=Number((r/Li).toFixed(
+    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>iA||e-this.warnedAt<Li)return;this.warnedAt=e;let s=Number((r/Li).toFixed(
     1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n,transport:r}=this.context,s=Object.
     entries(dd(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(W(`the server rejected the new ce\
     rtificate: ${o.message}`))}askCertificates(e){let n=N((0,Lc.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=wc(/^tls-cert-file .*$/m.exec(
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
     context,r=e.hasServer?n.servers.link(e.me):void 0;return wc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
     endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],Rr,Ke)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(ne).map(n=>gr((0,Lc.join)(e,n))).join(" ")}};var dA=1e3,Bh=1e4,cA=2e3,lA=6e5,Hh=500;function Vh(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return m(uA,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+dA;if(s.replicas.filter(({online:f,lagMs:h})=>f&&h<o).length>=r.minReplicas)return m(Dc(e,!0),"enough repli\
+    context.settings.tls?.dir??"";return Object.values(ne).map(n=>gr((0,Lc.join)(e,n))).join(" ")}};var aA=1e3,Bh=1e4,dA=2e3,cA=6e5,Hh=500;function Vh(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return m(lA,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+aA;if(s.replicas.filter(({online:f,lagMs:h})=>f&&h<o).length>=r.minReplicas)return m(Dc(e,!0),"enough repli\
     cas are connected");if(!e.hadReplicas)return m(e,"no replica has connected yet");let a={own:1e3,sentinels:Hh};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
     length>=P(r.sentinels.length))return m(Dc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=lA;if(!u&&n-c>=Bh)return m(Dc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=cA;return{memory:{hadReplicas:!0,sentAt:u?
+    c>=cA;if(!u&&n-c>=Bh)return m(Dc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=dA;return{memory:{hadReplicas:!0,sentAt:u?
     n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [g("clients-redirected",{seconds:Bh/1e3,reason:"master-isolated"})]:void 0,again:Hh}}var uA={};function Dc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
-    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var pA=1e4,qh=1e3,fA=250,as=500,Gh=5,mA=8,hA=m({samples:[]},"the server has no volume"),yA=m({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function Yh(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return gA(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
-    return m({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=pA||b>=qh&&Fc(t,e)))return m(e,"no test write is due");let v=n(),E=m({...e,pending:{
+    [g("clients-redirected",{seconds:Bh/1e3,reason:"master-isolated"})]:void 0,again:Hh}}var lA={};function Dc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var uA=1e4,qh=1e3,pA=250,as=500,Gh=5,fA=8,mA=m({samples:[]},"the server has no volume"),hA=m({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function Yh(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return yA(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    return m({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=uA||b>=qh&&Fc(t,e)))return m(e,"no test write is due");let v=n(),E=m({...e,pending:{
     number:v,since:s}},"testing the disk"),k=Fc(t,e)?as:void 0;return{...E,orders:[{do:"probe-disk",number:v}],again:k}}let c=s-i.since,l=c>=as||void 0,u=o.get(i.number);
     if(u===void 0)return l?m(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...m(e,"testing the disk"),again:as-c};let p=[c,...e.samples].slice(
-    0,Gh),f=u==="failed"||void 0,h={latencyMs:SA(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(h)===
-    JSON.stringify(a);return{...m({finishedAt:s,samples:p,health:S?a:h},"the disk was tested"),log:y}}function gA({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
-    if(n)return yA;if(!e)return hA;let s=t-r>=as?{latencyMs:0,isStalled:!0}:void 0;return{...m({samples:[],savingSince:r,health:s},"writing the record"),again:as}}function Kh(t,e){
+    0,Gh),f=u==="failed"||void 0,h={latencyMs:gA(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(h)===
+    JSON.stringify(a);return{...m({finishedAt:s,samples:p,health:S?a:h},"the disk was tested"),log:y}}function yA({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
+    if(n)return hA;if(!e)return mA;let s=t-r>=as?{latencyMs:0,isStalled:!0}:void 0;return{...m({samples:[],savingSince:r,health:s},"writing the record"),again:as}}function Kh(t,e){
     return!t.plan.persistent||!(e.pending||Fc(t,e))}function Fc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
-    min(C(t)?.pendingSince??r,s);if(r-i>=fA||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>qh)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||bn(a))return!0;
-    return Math.max(n?.latencyMs??0,...e)>=Xo}function SA(t){let e=t.toSorted((n,r)=>r-n)[Gh>>1]??0;return e<mA?0:Number(e.toPrecision(1))}function bn({disk:t}){return t!==
+    min(C(t)?.pendingSince??r,s);if(r-i>=pA||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>qh)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||bn(a))return!0;
+    return Math.max(n?.latencyMs??0,...e)>=Xo}function gA(t){let e=t.toSorted((n,r)=>r-n)[Gh>>1]??0;return e<fA?0:Number(e.toPrecision(1))}function bn({disk:t}){return t!==
     void 0&&t.latencyMs>=Xo}function oe({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function rr(t,e){let n=[e,..._(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
-    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<P(r)}var vA=2e3,Xh=150;function jc({realNow:t,wallClockOffset:e=0}){return Ln(t+e)}function zh(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=P(r.sentinels.
+    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<P(r)}var SA=2e3,Xh=150;function jc({realNow:t,wallClockOffset:e=0}){return Ln(t+e)}function zh(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=P(r.sentinels.
 immutable: true
 ---
 apiVersion: v1
@@ -1103,65 +1103,65 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-agent-84bba4ac
+  name: cache-agent-99b45682
 data:
   agent.cjs.part2: |
     length),c=D(t,i),l=v=>({...m(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ns(t,i))return m({...e,outcome:"failed"},"a Sentinel is\
-     performing the failover");if(s-i>=vA)return m({...e,outcome:"failed"},In(t,c.answered));if(Math.max(e.epoch,c.epoch)>=jc(t))return m({...e,outcome:"failed"},"a\
+     performing the failover");if(s-i>=SA)return m({...e,outcome:"failed"},In(t,c.answered));if(Math.max(e.epoch,c.epoch)>=jc(t))return m({...e,outcome:"failed"},"a\
      Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let v=u.every(k=>k.askedAt>=i||Z(k,s,Xh));if(c.
     answered<d||!(r.strict||v))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
     number}]}}let p=v=>v.vote?.order===a&&(r.strict||T(v,i)),f=u.filter(p).flatMap(({vote:v})=>v??[]),h=f.filter(({leader:v,epoch:E})=>v===o&&E===e.epoch).length;if(h>=
     d)return m({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(v=>!p(v)&&v.contact==="answered"&&!Z(v,s,Xh));if(f.length<d||h+y.length>=d)return l(
     e);let S=Math.max(e.epoch,...f.map(v=>v.epoch))+1,b=f.filter(v=>v.epoch>=e.epoch&&v.leader!==o),A=b.some(({leader:v})=>b.filter(E=>E.leader===v).length>=d&&v!==
-    "*"&&!(r.strict&&r.sentinelIds.includes(v)));return m({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var wA=16e3,bA=1e3,Fi={own:250,servers:250},sr=m(void 0,"the master makes progress, or this pod cannot judge that");function Qh(t,e,n){let{plan:r}=t,s=R(t);if(!n||
-    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return sr;let{epoch:o,master:i,isWritable:a}=EA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return sr;
-    let d=e?.epoch===o?e:void 0,c=!s||!Xt(s);return!(c&&!AA(t,s,i))&&!MA(t,n,i,d)?!c&&L(t,i)?sr:{...sr,needs:{servers:c?500:1e3}}:OA(t,n,i)?sr:RA(t,d,o,i)}function RA(t,e,n,r){
-    let{now:s}=t,o=R(t),i=F(t,r),a=Jh(t),d=e&&{...e,waitedMs:e.waitedMs+xA(t,e.countedAt)};if(d&&PA(t,d,a))return{...sr,needs:Fi};let c=d??{epoch:n,since:s,waitedMs:0,
-    countedAt:s,fromOffset:a},l=Math.max(c.since,s-bA),u=o?.linkUp?I(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
+    "*"&&!(r.strict&&r.sentinelIds.includes(v)));return m({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var vA=16e3,wA=1e3,Fi={own:250,servers:250},sr=m(void 0,"the master makes progress, or this pod cannot judge that");function Qh(t,e,n){let{plan:r}=t,s=R(t);if(!n||
+    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return sr;let{epoch:o,master:i,isWritable:a}=RA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return sr;
+    let d=e?.epoch===o?e:void 0,c=!s||!Xt(s);return!(c&&!EA(t,s,i))&&!AA(t,n,i,d)?!c&&L(t,i)?sr:{...sr,needs:{servers:c?500:1e3}}:MA(t,n,i)?sr:bA(t,d,o,i)}function bA(t,e,n,r){
+    let{now:s}=t,o=R(t),i=F(t,r),a=Jh(t),d=e&&{...e,waitedMs:e.waitedMs+OA(t,e.countedAt)};if(d&&xA(t,d,a))return{...sr,needs:Fi};let c=d??{epoch:n,since:s,waitedMs:0,
+    countedAt:s,fromOffset:a},l=Math.max(c.since,s-wA),u=o?.linkUp?I(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
     suspectsMaster||p.waitedMs<Zh(t,p,a)?m(p,"the replica waits for the master's writes",Fi):{...m({...p,suspectsMaster:!0},"the master makes no progress",Fi),log:[
-    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function EA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
-    e.term:(_(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function AA(t,e,n){let r=t.servers.get(F(t,n)??"");if(!r)return!0;let s=t.now-j;if(Z(r,t.now)||
+    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function RA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
+    e.term:(_(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function EA(t,e,n){let r=t.servers.get(F(t,n)??"");if(!r)return!0;let s=t.now-j;if(Z(r,t.now)||
     r.askedAt<s||r.contact==="refused")return!1;let o=I(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!L(t,n)?!1:
-    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function MA(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
+    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function AA(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
     return!1;let i=L(t,n),a=t.servers.get(F(t,n)??"");return r&&a&&!_e(a)&&Jh(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
-    includes(e.ordinal)):Z(a,o)}function Jh(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function OA(t,e,n){let r=[e,..._(t)].map(({ordinal:i})=>i);if(!ve(r,
-    t.plan.servers.length))return!0;let{server:s,isStopping:o}=L(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&rr(t,e)}function xA(t,e){
+    includes(e.ordinal)):Z(a,o)}function Jh(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function MA(t,e,n){let r=[e,..._(t)].map(({ordinal:i})=>i);if(!ve(r,
+    t.plan.servers.length))return!0;let{server:s,isStopping:o}=L(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&rr(t,e)}function OA(t,e){
     let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+Fi.own,e)),a=i(o.askedAt,
-    o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function PA(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)
-    return!0;let i=Math.max(r,Zh(t,e,n));return n-s>=wA*i/1e3}function Zh({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function ey(t,e){
+    o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function xA(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)
+    return!0;let i=Math.max(r,Zh(t,e,n));return n-s>=vA*i/1e3}function Zh({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function ey(t,e){
     if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,..._(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;
-    return n.length>=Math.max(P(r.length),Math.min(s,r.length-1))}var kA=5e3,IA=3e3,TA=2e3,_A=1e3;function ty(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:L(t,n.master,1.2*bt);if(a&&CA(a,n,i))return m({reason:"server-\
+    return n.length>=Math.max(P(r.length),Math.min(s,r.length-1))}var PA=5e3,kA=3e3,IA=2e3,TA=1e3;function ty(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:L(t,n.master,1.2*bt);if(a&&NA(a,n,i))return m({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return m({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
-    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&FA(t))?_A:0,p={own:20,servers:20,reconnect:10};return m({reason:"phase-change\
-    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?LA(t,n):ji;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&DA(t))?TA:0,p={own:20,servers:20,reconnect:10};return m({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?CA(t,n):ji;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
     return d?ji:m({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(ey(
-    t,r))return m(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+IA:void 0;return NA(t,n,{...c,afterMs:l},s)}function NA(t,e,n,r){
+    t,r))return m(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+kA:void 0;return _A(t,n,{...c,afterMs:l},s)}function _A(t,e,n,r){
     let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&Xt(i)&&!r;if(!(!a&&n.reason==="master-down"||T(t.sentinels.get(s.nearest),o-j)?.subjectivelyDown))return ji;let c={sentinels:100,
     servers:500};if(a&&_e(t.servers.get(F(t,e.master)??""))||!$i(t,e.epoch)){let{answered:u}=D(t,o-j),f=u<P(s.sentinels.length)?In(t,u):"Waiting for the Sentinels t\
-    o agree";return m(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return m(n,"a quorum of the Sentinels considers the master down",c)}function CA(t,{
+    o agree";return m(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return m(n,"a quorum of the Sentinels considers the master down",c)}function NA(t,{
     epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
     var ji=m(void 0,"the master is up");function $i({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=T(o,n-j);i?.subjectivelyDown&&i.epoch>=r&&s++}
     return s>=e.quorum}function Wi(t,e,n){let{master:r,epoch:s}=D(t,n);return r!==e||$i(t,s)?!1:[...t.sentinels.values()].flatMap(i=>T(i,n)??[]).some(i=>i.master===
-    r&&i.met&&!i.subjectivelyDown)}function LA(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=T(s,r-j);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=xr(t,o.master)===void 0?0:kA,d={reason:DA(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(d,`a Sen\
-    tinel reports ${o.master} as master`,{sentinels:200})}return ji}function DA(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(ee(t).some(d=>d.term.epoch>
+    r&&i.met&&!i.subjectivelyDown)}function CA(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=T(s,r-j);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=xr(t,o.master)===void 0?0:PA,d={reason:LA(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(d,`a Sen\
+    tinel reports ${o.master} as master`,{sentinels:200})}return ji}function LA(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(ee(t).some(d=>d.term.epoch>
     e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-j,i=I(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(xr(t,d)??n.ordinal)!==n.ordinal&&
-    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=TA);return[...s.values()].flatMap(d=>T(d,o)??[]).some(a)}function FA(t){let e=R(t);return e?.role!=="replic\
-    a"?!1:Be(t).every(n=>{let r=I(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var jA=1e4,ny=750,$A={own:250,servers:250},WA=128,ds={samples:[],replicas:[]};function ry(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
+    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=IA);return[...s.values()].flatMap(d=>T(d,o)??[]).some(a)}function DA(t){let e=R(t);return e?.role!=="replic\
+    a"?!1:Be(t).every(n=>{let r=I(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var FA=1e4,ny=750,jA={own:250,servers:250},$A=128,ds={samples:[],replicas:[]};function ry(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
     "master"&&a.replicas.length===0)return m(ds,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:ds,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
     ds?xe(t)-cs(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],h=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=l.replicas.find(
-    E=>E.ordinal===A);A!==r.ordinal&&h.push(UA(t,a,A,f,v))}h.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:h,samples:BA(f,h.at(-1)?.offset??c)},S=o&&
-    o.replicas<r.minReplicas&&i-o.askedAt<ny;return h.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=ny))?m(y,"a replica may be falling behind",$A):m(y,"no replica i\
-    s falling behind")}function UA(t,e,n,r,s){let o=F(t,n),i=xe(t),a=cs(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
+    E=>E.ordinal===A);A!==r.ordinal&&h.push(WA(t,a,A,f,v))}h.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:h,samples:UA(f,h.at(-1)?.offset??c)},S=o&&
+    o.replicas<r.minReplicas&&i-o.askedAt<ny;return h.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=ny))?m(y,"a replica may be falling behind",jA):m(y,"no replica i\
+    s falling behind")}function WA(t,e,n,r,s){let o=F(t,n),i=xe(t),a=cs(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
     c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-gt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
     info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,h=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
     address:o,offset:c,lagMs:h,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:l>f,isLoading:d.length>0&&
-    d.every(S=>S.offset===0),isLagging:d.length>0&&h>(s?.isLagging?.75*a:a)}}function BA(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=WA)return n;let r=i=>n.
-    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function cs({maxLag:t}){return t||jA}function Ui({
-    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var HA=1500;function sy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=qA(t,e,s,r);return VA(t,e)?{epoch:s,
+    d.every(S=>S.offset===0),isLagging:d.length>0&&h>(s?.isLagging?.75*a:a)}}function UA(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=$A)return n;let r=i=>n.
+    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function cs({maxLag:t}){return t||FA}function Ui({
+    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var BA=1500;function sy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=VA(t,e,s,r);return HA(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=L(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
-    function VA({plan:t},e){let n=t.holdsReplies?Ui(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function qA(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
-    persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=Bi(e.filter(({lagMs:h})=>h>=HA)),f={id:d.replicationId,offset:d.
+    function HA({plan:t},e){let n=t.holdsReplies?Ui(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function VA(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
+    persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=Bi(e.filter(({lagMs:h})=>h>=BA)),f={id:d.replicationId,offset:d.
     offset};return{epoch:n,lagging:Bi(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
     (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:Bi(c),unpromotable:Bi(u)}}function Bi(t){return t.map(({ordinal:e})=>e).sort()}function oy(t,e){let n=Math.
     max(...e.map(({term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,
@@ -1173,104 +1173,104 @@ data:
     0,v=f.reduce((x,{term:yt})=>yt.epoch>x.epoch?yt:x,d.term);if(A&&c.includes(v.master??-1)&&!(r.holdsReplies&&v.isWritable))return b(`the last master, server ${v.
     master}, is not back`);if(n)return;let E=`${me(c)} may have newer data`,k=Math.min(P(r.servers.length),r.hasSentinel?1/0:u.length);return h&&u.some(({term:x})=>x.
     lineage!==void 0)&&f.length<k?b(f.length<u.length?`a volume is new, and ${E}`:E):A&&M(t)&&d.term.isWritable&&!$c(t,d)?b(E):void 0}function $c(t,{address:e,position:n}){
-    let{master:r}=D(t,t.now-j);return r===e&&n.wasMaster===!0&&n.repair!=="shortened"}var dy=2e3,GA=3e3;function Hi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=JA(e),i=QA(t,s,o);if(i)return i;let a=YA(t,e)?oy(o,[s,...r]):o,d=Math.max(n.servers.length,
+    let{master:r}=D(t,t.now-j);return r===e&&n.wasMaster===!0&&n.repair!=="shortened"}var dy=2e3,qA=3e3;function Hi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=QA(e),i=zA(t,s,o);if(i)return i;let a=GA(t,e)?oy(o,[s,...r]):o,d=Math.max(n.servers.length,
     ...yr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),l=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[u]=a;
-    if(!u)return Rn(c);let p=c.filter(b=>!(Tt(u)&&ZA(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},h=zA(t,f);if(h)return h;let y=tM(t,f),S=Tt(
-    u)?void 0:iy(t,f,y);return S?{waitsFor:S}:y?KA(f):XA(t,f)}function YA(t,{own:e,since:n}){let r=e.term.master===e.ordinal?e:L(t,e.term.master),s=r!==void 0&&r.server!==
-    "recovering"&&!oe(r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function KA({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>uo(o,e));return s?{choice:Uc(
-    s),isCertain:!0}:dM(e,n,r)}function XA(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Uc(n),isCertain:uo(n,r)};if(d.isCertain&&Tt(n))
-    return d;let c=u=>!Tt(n)&&Wc(t,s,u)==="loading",l=o.filter(u=>c(u)||rM(t,u,n,i.master,a));return l.length>0?Rn(l):sM(t,e)??d}function zA(t,e){let{best:n,own:r,missing:s,
-    expected:o,lastTerm:i,since:a}=e,d=nM(t,i,a),c=o.filter(u=>{let p=Wc(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!Tt(n))});return c.length>0&&eM(t,n,a)?
-    Rn(c):i.epoch===0&&s.includes(0)&&Wc(t,r,0)!==void 0?Rn([0]):void 0}function Wc(t,e,n){return(n===e.ordinal?e:L(t,n))?.server}function QA(t,e,n){let r=mf(t,e)&&
+    if(!u)return Rn(c);let p=c.filter(b=>!(Tt(u)&&JA(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},h=XA(t,f);if(h)return h;let y=eM(t,f),S=Tt(
+    u)?void 0:iy(t,f,y);return S?{waitsFor:S}:y?YA(f):KA(t,f)}function GA(t,{own:e,since:n}){let r=e.term.master===e.ordinal?e:L(t,e.term.master),s=r!==void 0&&r.server!==
+    "recovering"&&!oe(r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function YA({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>uo(o,e));return s?{choice:Uc(
+    s),isCertain:!0}:aM(e,n,r)}function KA(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Uc(n),isCertain:uo(n,r)};if(d.isCertain&&Tt(n))
+    return d;let c=u=>!Tt(n)&&Wc(t,s,u)==="loading",l=o.filter(u=>c(u)||nM(t,u,n,i.master,a));return l.length>0?Rn(l):rM(t,e)??d}function XA(t,e){let{best:n,own:r,missing:s,
+    expected:o,lastTerm:i,since:a}=e,d=tM(t,i,a),c=o.filter(u=>{let p=Wc(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!Tt(n))});return c.length>0&&ZA(t,n,a)?
+    Rn(c):i.epoch===0&&s.includes(0)&&Wc(t,r,0)!==void 0?Rn([0]):void 0}function Wc(t,e,n){return(n===e.ordinal?e:L(t,n))?.server}function zA(t,e,n){let r=mf(t,e)&&
     n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...Uc(r),isForced:!0},isCertain:!1};let s=ff(t);return s===void 0?void 0:{waitsFor:`an operator ha\
-    s chosen server ${s}`}}function JA(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:l})=>l!=="incompatible").sort((l,u)=>cM(u,l,t)),s=r.filter(({ordinal:l})=>!n.
+    s chosen server ${s}`}}function QA(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:l})=>l!=="incompatible").sort((l,u)=>dM(u,l,t)),s=r.filter(({ordinal:l})=>!n.
     includes(l)),[o]=s,i=o?.position.wasMaster&&o.position.epoch===r[0]?.position.epoch;if(o&&(Tt(o)||i))return[...new Set([...s,...r])];if(o===r[0])return r;let a=s.
-    filter(l=>Tt(l)&&uo(l,e)),c=e.length>=t.own.size&&e.every(({position:l})=>l.epoch>0)&&o?.position.stream?[o]:[];return[...new Set([...a,...c,...r])]}function ZA(t,{
+    filter(l=>Tt(l)&&uo(l,e)),c=e.length>=t.own.size&&e.every(({position:l})=>l.epoch>0)&&o?.position.stream?[o]:[];return[...new Set([...a,...c,...r])]}function JA(t,{
     own:e,suspects:n,since:r},s,o){let i=s===e.ordinal?e:L(t,s);return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:oe(i)&&!oe(o)&&
-    t.now-r>=dy}function eM({now:t,incarnation:e},n,r){return t-r<dy||H(e?.record)&&n.position.epoch===0}function tM({plan:t,incarnation:e},{missing:n,lastTerm:r}){
-    return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||n.length>0}function nM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==
-    M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function rM(t,e,n,r,s){let{now:o}=t,i=F(t,e),a=t.servers.get(i??""),d=I(a,Math.max(s,o-j)),c=Tt(n);return d?
-    d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?_e(a)&&!c:o-s<GA||Wi(t,i,s)}function sM(t,{
+    t.now-r>=dy}function ZA({now:t,incarnation:e},n,r){return t-r<dy||H(e?.record)&&n.position.epoch===0}function eM({plan:t,incarnation:e},{missing:n,lastTerm:r}){
+    return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||n.length>0}function tM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==
+    M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function nM(t,e,n,r,s){let{now:o}=t,i=F(t,e),a=t.servers.get(i??""),d=I(a,Math.max(s,o-j)),c=Tt(n);return d?
+    d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?_e(a)&&!c:o-s<qA||Wi(t,i,s)}function rM(t,{
     promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=ve(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return Rn(s);if(!M(t)||Tt(r)||
-    e.every(({position:l})=>l.maxEpoch===0))return;let d=cy(e,r,s);if(d)return d;if(iM(e,r))return{waitsFor:oM};if(r.position.epoch>0)return a||$c(t,r)?void 0:Rn(s);
+    e.every(({position:l})=>l.maxEpoch===0))return;let d=cy(e,r,s);if(d)return d;if(oM(e,r))return{waitsFor:sM};if(r.position.epoch>0)return a||$c(t,r)?void 0:Rn(s);
     if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${me(s)}`:"All servers are empty. Restore a backup, or run cdk\
-    rs recover to start without data"}. ${sn}`};let c=s.filter(l=>aM(t,l));if(c.length>0)return Rn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`no \
-    reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var oM="the data files have lost their ends, so their positions cannot be re\
-    ad. See the runbook 'A damaged data file'";function iM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortened"&&
-    n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function aM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;
+    rs recover to start without data"}. ${sn}`};let c=s.filter(l=>iM(t,l));if(c.length>0)return Rn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`no \
+    reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var sM="the data files have lost their ends, so their positions cannot be re\
+    ad. See the runbook 'A damaged data file'";function oM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortened"&&
+    n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function iM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;
     return T(o,e-j)!==void 0&&Z(n.get(t.servers[s]??""),e)}function Tt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function cy(t,{
     position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.
     file&&Mr(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
     o(c));if(i.length===0)return;let a=me(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${me(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
-     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function dM(t,e,n){let r=cy(t,e,n);return r||{waitsFor:`no reachable \
+     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function aM(t,e,n){let r=cy(t,e,n);return r||{waitsFor:`no reachable \
     server provably has every confirmed write. ${n.length>0?`Waiting for ${me(n)}`:"Data has been lost on at least one server"}. ${sn}`}}function Rn(t){return t.length===
     0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${me(t)}, which may have the newest data`}}function Uc({ordinal:t,position:e}){
-    return{master:t,position:e}}function cM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return lM(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
+    return{master:t,position:e}}function dM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return cM(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
     ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.wasMaster)||s(o=>o.term.epoch>0&&!bn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||
-    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function lM(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
-    0||r.epoch===0)return uM(n,r);let[s,o]=[ay(t),ay(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function ay({
+    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function cM(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
+    0||r.epoch===0)return lM(n,r);let[s,o]=[ay(t),ay(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function ay({
     position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",
-    offset:0,since:0}}function uM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
+    offset:0,since:0}}function lM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
     t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
-    return t.file&&e.file?Mr(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var ly=300,Bc=1500,uy={running:3e3,stopped:3e4,loading:6e5},py=200,pM=1200,fy=300,fM=3e3,mM={servers:200,sentinels:500},hM=100;function my(t,e,n,r){let{member:s,
-    own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=py?yM(t,e.election,n):e.election;return vM(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",SM(t,e,d)):e,u=ty(t,s,d,o,a),p=r.add("detection",u)??i??gM(t,d,o);return p?gy(t,l,n,p,r.
-    nextNumber):m({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function yM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Md(n.ballot,[r,...ee(
-    t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function gM(t,e,n){let r=e.master===n.ordinal?n:L(t,e.master),o=!(r?.isLeading||
-    r?.isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return yn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function SM(t,{election:e,lastCrashMs:n},r){
+    return t.file&&e.file?Mr(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var ly=300,Bc=1500,uy={running:3e3,stopped:3e4,loading:6e5},py=200,uM=1200,fy=300,pM=3e3,fM={servers:200,sentinels:500},mM=100;function my(t,e,n,r){let{member:s,
+    own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=py?hM(t,e.election,n):e.election;return SM(t,{...e,sealedSince:f,election:y},
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",gM(t,e,d)):e,u=ty(t,s,d,o,a),p=r.add("detection",u)??i??yM(t,d,o);return p?gy(t,l,n,p,r.
+    nextNumber):m({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function hM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Md(n.ballot,[r,...ee(
+    t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function yM(t,e,n){let r=e.master===n.ordinal?n:L(t,e.master),o=!(r?.isLeading||
+    r?.isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return yn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function gM(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return m({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[F(t,o),F(t,e.oldMaster)];return{...m({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function vM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>gy(t,e,n,
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function SM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>gy(t,e,n,
     E,r.nextNumber),l=E=>m({failover:{...e,attempt:void 0}},E),u=yy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...m(void 0,`epoch ${a.epoch} has \
-    no master`,u),again:100}),a.epoch===0){let E=EM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
+    no master`,u),again:100}),a.epoch===0){let E=RM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
     {reason:"phase-changed",afterMs:Bc});let p=d?.master===s.ordinal?i:L(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
-    g`,k=RM(t,n,p,e.sealedSince);return k?{...c(k),why:E}:l(E)}if(s.strict&&!Or(o))return l("writing the promise to the volume");let f=[i,...ee(t)],h=e.election?.epoch===
-    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:h?.preferred,prompt:h?.prompt,since:e.sealedSince},b=h!==void 0&&wM(t,i,h);if(h&&a.coordinator===
-    t.agentId&&b){let E=Hi(t,{...S,promises:Md(a,f)});if("choice"in E)return AM(t,e,h,E)}let A=Hi(t,{...S,promises:hy(t,n)});if("waitsFor"in A&&!d&&!bM(o))return l(
-    A.waitsFor);let v=h!==void 0&&!b||yn(t)&&!d&&!h;return c({reason:h?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Bc})}function wM(t,e,{votedAt:n,isRaised:r}){
-    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=fM)&&(r||!Sy(t,e))}function bM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
-    function hy(t,{member:e,own:n}){let r={...e.ballot,sizes:vy(t,n)};return[n,...ee(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function RM(t,e,n,r){
+    g`,k=bM(t,n,p,e.sealedSince);return k?{...c(k),why:E}:l(E)}if(s.strict&&!Or(o))return l("writing the promise to the volume");let f=[i,...ee(t)],h=e.election?.epoch===
+    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:h?.preferred,prompt:h?.prompt,since:e.sealedSince},b=h!==void 0&&vM(t,i,h);if(h&&a.coordinator===
+    t.agentId&&b){let E=Hi(t,{...S,promises:Md(a,f)});if("choice"in E)return EM(t,e,h,E)}let A=Hi(t,{...S,promises:hy(t,n)});if("waitsFor"in A&&!d&&!wM(o))return l(
+    A.waitsFor);let v=h!==void 0&&!b||yn(t)&&!d&&!h;return c({reason:h?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Bc})}function vM(t,e,{votedAt:n,isRaised:r}){
+    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=pM)&&(r||!Sy(t,e))}function wM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
+    function hy(t,{member:e,own:n}){let r={...e.ballot,sizes:vy(t,n)};return[n,...ee(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function bM(t,e,n,r){
     let{ballot:s,choice:o}=e.member;if(t.now-r<py||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=hy(t,e),c=Hi(t,
     {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||oe(l))return;let{
     server:u}=n;return u==="loading"||u==="stopped"&&!oe(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:uy[u]}:{reason:"winner-not-ready",suspects:a,
-    afterMs:uy.running}}function EM(t,e){let{plan:n,now:r}=t,s=_(t).some(({server:o})=>o==="recovering")?Bc:0;return n.ordinal===0||yn(t)?{reason:"first-start",isOwn:!0,
-    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function yy(t,e=!1){return e||t>=hM?mM:{}}function AM(t,e,{epoch:n,suspects:r,
-    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<pM)return m({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:F(t,
+    afterMs:uy.running}}function RM(t,e){let{plan:n,now:r}=t,s=_(t).some(({server:o})=>o==="recovering")?Bc:0;return n.ordinal===0||yn(t)?{reason:"first-start",isOwn:!0,
+    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function yy(t,e=!1){return e||t>=mM?fM:{}}function EM(t,e,{epoch:n,suspects:r,
+    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<uM)return m({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:F(t,
     o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{
     ...m({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function gy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
-    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(k,X)=>({...m({failover:{...e,attempt:u}},k,X),again:50}),f=PM(t,n,r,s,
-    u.since);if(f)return u={...u,votes:void 0},p(f,yy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&Sy(t,r)?MM(t):void 0,S=Math.max(c+1,
-    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let k=xM(t,u,S,o);if(u=k.memory,u.votes?.outcome!=="won"||s.isHeld)return{
-    ...k,memory:{failover:{...e,attempt:u}}}}let b=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return OM(t,e,u,b);if(s.isHeld)return p("waiting for a r\
+    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(k,X)=>({...m({failover:{...e,attempt:u}},k,X),again:50}),f=xM(t,n,r,s,
+    u.since);if(f)return u={...u,votes:void 0},p(f,yy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&Sy(t,r)?AM(t):void 0,S=Math.max(c+1,
+    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let k=OM(t,u,S,o);if(u=k.memory,u.votes?.outcome!=="won"||s.isHeld)return{
+    ...k,memory:{failover:{...e,attempt:u}}}}let b=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return MM(t,e,u,b);if(s.isHeld)return p("waiting for a r\
     eplica to catch up");let A={epoch:b,coordinator:t.agentId,isWritable:M(t),sizes:vy(t,r),suspects:s.suspects},v={epoch:b,reason:a,preferred:d,suspects:s.suspects,
     openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},E=[g("election-started",{epoch:b,reason:a})];return{...m({failover:{
     ...e,attempt:void 0,election:v},ballot:A},"a ballot is open"),log:E}}function Sy(t,e){let{plan:n}=t,r=[e,..._(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
     e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return yn(t)||n.persistent&&o&&s>0&&s<P(n.servers.length)}
-    function MM({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function OM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+fy};
+    function AM({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function MM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+fy};
     return{...m({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function xM(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...m(e,`${d}`),again:50};let c=zh(t,
+    reason:r})]}}function OM(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...m(e,`${d}`),again:50};let c=zh(t,
     a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let h=s+fy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:h},problem:c.why},again:50}}let p=u===
-    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function PM(t,{
-    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=_(t).filter(({server:b})=>b!=="recovering");if(i-s<c+kM(n,l,r))return"an elect\
+    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function xM(t,{
+    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=_(t).filter(({server:b})=>b!=="recovering");if(i-s<c+PM(n,l,r))return"an elect\
     ion is about to start";if(yn(t))return;let u=[n,...l].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!u.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
     report-wrong-master";if(f&&!ve(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${me(p)}`;if(f)return;let h=n.ballot.coordinator===
-    ""&&a===o.ordinal;if(IM(t,h?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
+    ""&&a===o.ordinal;if(kM(t,h?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
     o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(Z(A,i))return!ve(u,o.servers.length);let v=I(A,s);return v?
-    v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${me(S)} has no agent`:void 0}function kM(t,e,{reason:n,isOwn:r}){
+    v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${me(S)} has no agent`:void 0}function PM(t,e,{reason:n,isOwn:r}){
     if(oe(t)&&n!=="switchover")return ly*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
-    t.term.master&&!o?s:a<t.ordinal;return r?0:ly*e.filter(a=>i(a)&&!oe(a)).length}function IM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
+    t.term.master&&!o?s:a<t.ordinal;return r?0:ly*e.filter(a=>i(a)&&!oe(a)).length}function kM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
     !s?!1:Z(s,t.now)?Wi(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function vy(t,e){let n=[e,..._(t)].filter(({server:o})=>o!=="reco\
-    vering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>ve(r,o));return s.length>0?s:[e.size]}var TM=3e4,_M=5e3;function Hc(t,e){let{plan:n}=t,r=_(t).filter(oe).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
-    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!NM(t))return{reason:"TooFewSentinels",message:"Too few Senti\
-    nels outside the master's pod reply."};let s=P(n.servers.length);return!n.strict||CM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
-    f ${s} replicas with working disks, connected to each other on port ${Bo}.`}}function NM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>T(e.get(o),n-pe)),
-    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=P(t.sentinels.length)}function CM(t){let e=_(t).filter(r=>r.server!=="recoveri\
+    vering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>ve(r,o));return s.length>0?s:[e.size]}var IM=3e4,TM=5e3;function Hc(t,e){let{plan:n}=t,r=_(t).filter(oe).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
+    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!_M(t))return{reason:"TooFewSentinels",message:"Too few Senti\
+    nels outside the master's pod reply."};let s=P(n.servers.length);return!n.strict||NM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
+    f ${s} replicas with working disks, connected to each other on port ${Bo}.`}}function _M({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>T(e.get(o),n-pe)),
+    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=P(t.sentinels.length)}function NM(t){let e=_(t).filter(r=>r.server!=="recoveri\
     ng"&&!oe(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function wy(t,{replicas:e}){
     let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!L(t,r));return n.length>0?me(n.map(({ordinal:r})=>r).sort()):void 0}function by(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(R(t)?.role!=="master")return LM;if(r-s<_M)return m(e,"checked recently");let i=Hc(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
-    ...m({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=TM,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...m(
-    {checkedAt:r,since:o,isLogged:c},d),log:l}}var LM=m({},"not master");var DM=2e3,FM={own:0,servers:0};function En({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<DM?ft({},r):U(n,r)}function ft(t,e){return{memory:t,orders:[],needs:FM,why:e,again:20}}function U({
+    since:o=r}=e;if(R(t)?.role!=="master")return CM;if(r-s<TM)return m(e,"checked recently");let i=Hc(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
+    ...m({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=IM,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...m(
+    {checkedAt:r,since:o,isLogged:c},d),log:l}}var CM=m({},"not master");var LM=2e3,DM={own:0,servers:0};function En({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<LM?ft({},r):U(n,r)}function ft(t,e){return{memory:t,orders:[],needs:DM,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}var ge={agents:2e3};function An({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Vt({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function ls({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function qt({phase:t}){
@@ -1278,16 +1278,16 @@ data:
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Gc(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
     load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||qc(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function Vi(t,e=Number.
     NEGATIVE_INFINITY){return ls(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||qt(r.record)})}function Ry(t){let{record:e,isSaving:n}=t.
-    incarnation;return n?m(void 0,"writing the topology's phase to the volume",ge):e?.phase==="receiving"?WM(t,e):jM(t)?B({phase:"active"},"volume-in-use"):e?$M(t,e):
+    incarnation;return n?m(void 0,"writing the topology's phase to the volume",ge):e?.phase==="receiving"?$M(t,e):FM(t)?B({phase:"active"},"volume-in-use"):e?jM(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):m(void 0,"inspecting the volume",ge)}function Yc({incarnation:t}){let e=[t.record,
-    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!qt(n))}function jM({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function $M(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!qt(n))}function FM({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function jM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Yc(t))return m(void 0,"no data is expected",ge);let i=Vi(t);if(i.length>0)
     return Vc(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return Ey(
     t,e)??Vc("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
     r.unusedId},"proposed");let a=ls(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Vc(`the agents at ${a.join(" ")} have not accepted the ID o\
     f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=ut(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function WM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(qt),o=s.length===ls(n).length&&n.servers.
+    writer:l},"all-members-agree")}function $M(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(qt),o=s.length===ls(n).length&&n.servers.
     some((d,c)=>Ay(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(Gc(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[An(t)??-1]??"")?.record;return a?.phase===
     "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:Ey(t,e)??m(void 0,"receivi\
     ng",ge)}function Ey(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||Vi(t).length>0||e.phase!=="new"&&n.phase!=="ne\
@@ -1304,15 +1304,15 @@ data:
     t,e,"A restore needs a majority of the servers.");let c=I(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=qi(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
     ...B(Iy(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function xy(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=m(void 0,"no restore begins\
-     or expires",r?ge:void 0);if(!e||n)return s;let i=Xc(t).filter(c=>H(c)&&c.id!==e.id).find(c=>UM(t,c)||Ty(t,c));if(i)return B(Iy(e,i),"restore-joined");let a=H(e)?
-    e.load?.replaces:void 0,d=a&&BM(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Py(t){let{record:e,peers:n}=t.
+     or expires",r?ge:void 0);if(!e||n)return s;let i=Xc(t).filter(c=>H(c)&&c.id!==e.id).find(c=>WM(t,c)||Ty(t,c));if(i)return B(Iy(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&UM(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Py(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
     peers:r}}}function ky({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
     missed:r}}}function Kc({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
     t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Iy(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Xc({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function UM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[An(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Ty(t,{id:e,phase:n}){return Xc(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function BM(t,e){
+    record??[])}function WM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[An(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Ty(t,{id:e,phase:n}){return Xc(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function UM(t,e){
     let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Xc(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Ty(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
     phase===(o.isWritable?"active":"receiving")?i:void 0}function _y(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
@@ -1320,423 +1320,423 @@ data:
     or is loading its data.");let u=qi(e.keys,zc(r)||l.keys);return u||i===void 0?U(e,u):En(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return ft(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function qi(t,e){return Oo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function zc(t){return H(t)?t.load?.replaces?.keys:0}var HM=6e4,Ny={first:3e5,max:864e5};function Cy(t,e,n){let[r,s]=[R(t)?.engine,L(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Ly(t,e,n,r){
-    let s=qM(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...VM(t,s,n,r),orders:i}}function VM(t,e,n,r){
-    let{repair:s}=e,o=n?.isLeading&&GM(t,n,r)?YM(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return m({...e,repair:d},`repairi\
+    function qi(t,e){return Oo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function zc(t){return H(t)?t.load?.replaces?.keys:0}var BM=6e4,Ny={first:3e5,max:864e5};function Cy(t,e,n){let[r,s]=[R(t)?.engine,L(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Ly(t,e,n,r){
+    let s=VM(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...HM(t,s,n,r),orders:i}}function HM(t,e,n,r){
+    let{repair:s}=e,o=n?.isLeading&&qM(t,n,r)?GM(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return m({...e,repair:d},`repairi\
     ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return m(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Ny.max):Ny.first;return{...m(
-    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:F(t,i)})]}}function qM(t,e,n){let{now:r,server:s,epochRecord:o,
+    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:F(t,i)})]}}function VM(t,e,n){let{now:r,server:s,epochRecord:o,
     plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
     "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&_(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
     l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:L(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
-    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function GM(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=_(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.
-    server==="running"&&!oe(a)),i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function YM(t){
-    return _(t).flatMap(({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Dy(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<HM;return{engine:R(t)?.engine,
+    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function qM(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=_(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.
+    server==="running"&&!oe(a)),i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function GM(t){
+    return _(t).flatMap(({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Dy(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<BM;return{engine:R(t)?.engine,
     skipped:e===void 0?void 0:r?"recently":"earlier",repairs:n?.ordinal}}function Fy(t,e){let n=L(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.
-    isLeading===!0&&n.repairs===e.ordinal}var KM=2e3;function Qc({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function $y(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    isLeading===!0&&n.repairs===e.ordinal}var YM=2e3;function Qc({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function $y(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=v=>({...m(void 0,v,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let v=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
     tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),l=Sp(n.ordinal,n.servers.length,
     c),u=d?0:Qc(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=D(t,r-j);if(v.answered<P(n.sentinels.length))return a(In(t,v.answered));c.some(({isLeading:E})=>E)||
-    (u=Math.max(u,v.epoch))}let f=r-s.since<KM&&!c.some(({isLeading:v})=>v),y=u===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
+    (u=Math.max(u,v.epoch))}let f=r-s.since<YM&&!c.some(({isLeading:v})=>v),y=u===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
     "start";if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
      ${me(l)}. ${sn}`);let S=vp(c,u),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
     he volume"),orders:b,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function Wy(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-j,d=o.term.
     master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(hr=-1)=>hr>i.epoch||(d||c)&&hr===i.epoch;
     if(n.strict||!M(t))return jy;if(s.state==="absent")return m(void 0,"the volume has not been read");let u=D(t,a),p=xr(t,u.master);if(!l(u.epoch)||u.epoch>=jc(t)||
-    p===void 0)return T(t.sentinels.get(n.nearest),a)?jy:QM;let f={sentinels:100,servers:100,own:100},h=F(t,p),{epoch:y}=u,S=u.votes>=P(n.sentinels.length)&&I(t.servers.
-    get(h),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:hr})=>hr.epoch===y&&hr.master===p),A=u.votes>=P(n.sentinels.length)&&zM(t,h);if(!S&&(d||!b)&&!A)
+    p===void 0)return T(t.sentinels.get(n.nearest),a)?jy:zM;let f={sentinels:100,servers:100,own:100},h=F(t,p),{epoch:y}=u,S=u.votes>=P(n.sentinels.length)&&I(t.servers.
+    get(h),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:hr})=>hr.epoch===y&&hr.master===p),A=u.votes>=P(n.sentinels.length)&&XM(t,h);if(!S&&(d||!b)&&!A)
     return m(void 0,`the Sentinels report ${h} as master`,f);let[v,E]=[R(t),s.run];if(s.state==="running"&&!v)return m(void 0,"querying the local server",f);let k=v?.
-    master===h&&v.linkUp,X=v&&E!==void 0&&!k?{run:E,replicationId:co(v),position:tn(o,n.ordinal,{run:E,info:v})??Xe(o,n.ordinal,lt(t))}:void 0,x=p===n.ordinal&&X?XM(
+    master===h&&v.linkUp,X=v&&E!==void 0&&!k?{run:E,replicationId:co(v),position:tn(o,n.ordinal,{run:E,info:v})??Xe(o,n.ordinal,lt(t))}:void 0,x=p===n.ordinal&&X?KM(
     o,X.position,v):void 0,{lineage:yt,forcedIn:Pn}=o.term,mr={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:yt,forcedIn:Pn,ancestry:x};return m({...o,promised:{
-    ...Ve,epoch:y},term:mr,joinedWith:X},`adopting the master ${h}`)}function XM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
-    e.stream.offset};return io({term:t,position:{...e,stream:r}})}function zM(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!Z(s.get(
-    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var jy=m(void 0,"the Sentinels report no newer master"),QM=m(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var JM=100,ZM=500,eO=1e3;function Uy(t,e,n,r,s){let{now:o,plan:i}=t,a=nO(t,e),d=R(t);if(!d||d.loading)return m(a,"the server is not available",d&&{own:50});if(a.
+    ...Ve,epoch:y},term:mr,joinedWith:X},`adopting the master ${h}`)}function KM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
+    e.stream.offset};return io({term:t,position:{...e,stream:r}})}function XM(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!Z(s.get(
+    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var jy=m(void 0,"the Sentinels report no newer master"),zM=m(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var QM=100,JM=500,ZM=1e3;function Uy(t,e,n,r,s){let{now:o,plan:i}=t,a=tO(t,e),d=R(t);if(!d||d.loading)return m(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return m(a,"changing the server's role");let{since:c=o}=a;if(xe(t)<c)return m(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    el(t,d,a.role);if(l&&Jc(n,a.role))return m(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&rO(t,d,n)){let h=a.changedAt??o;if(Jc(n,a.role)&&o-h<i.
-    failoverTimeout||!sO(t,n.epoch,h))return m({...a,changedAt:h},"a Sentinel may have changed the server's role",{sentinels:100})}let u=tO(t,n,r);if(u)return m(a,u);
+    el(t,d,a.role);if(l&&Jc(n,a.role))return m(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&nO(t,d,n)){let h=a.changedAt??o;if(Jc(n,a.role)&&o-h<i.
+    failoverTimeout||!rO(t,n.epoch,h))return m({...a,changedAt:h},"a Sentinel may have changed the server's role",{sentinels:100})}let u=eO(t,n,r);if(u)return m(a,u);
     let p=n.kind==="follower"?F(t,n.master):void 0,f=s();return{...m({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function tO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":F(t,e.master)===void 0?"the master's address is unknown":void 0}function nO({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>ZM;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function eO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":F(t,e.master)===void 0?"the master's address is unknown":void 0}function tO({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>JM;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+JM}}function rO(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!zt(e,s)&&!el(t,e,n)}function sO(t,e,n){let r=Math.max(n,t.now-eO),s=D(t,
+    pending:void 0,since:t+QM}}function nO(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!zt(e,s)&&!el(t,e,n)}function rO(t,e,n){let r=Math.max(n,t.now-ZM),s=D(t,
     r);return s.answered>=P(t.plan.sentinels.length)&&s.epoch<=e&&!Ns(t,r)}function Zc(t,e){return t.pending===void 0&&Jc(e,t.role)}function By(t,e,n){let r=R(t);if(!(!r||
     r.loading||!Zc(e,n)))return xe(t)>=(e.since??1/0)&&el(t,r,n)?r:void 0}function el(t,e,n){return n.kind==="follower"?e.master===F(t,n.master):n.kind==="leader"?n.
     isWritable===(e.role==="master"):n.staysMaster?e.role==="master":zt(e,t.plan.me)}function Jc(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===e.isHeld&&
-    t.skipsRejected===e.skipsRejected}var oO=100;function Hy(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ee(t);if(o.length<r.size&&iO(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    t.skipsRejected===e.skipsRejected}var sO=100;function Hy(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ee(t);if(o.length<r.size&&oO(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
     e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Ad(i,a),c=u=>u.choice&&vr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
-    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function iO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
+    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function oO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
     master===n.ordinal&&e.joinedWith?.run===s.run)return xd(e,o,"leading");let i=!lt(t)&&(s.state==="waiting"||R(t)?.keys===0);return xd(e,o,i?"empty":void 0)}function Vy(t,e,n,r,s){
-    if(!n)return dO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=cO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",lO(t,n,e.replaced)):void 0,
-    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Uy(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?pO(t,n,p,u,r):void 0,h=f?.
-    stream&&s.add("scan",fO(t,n,e.scan,p,s));f&&h?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,lt(t)).file});let y=s.add("adoption",Wy(t,n)),S=t.isSavingRecord?void 0:
-    y??mO(t,n,u,f);S&&s.add("record",hO(t,a,S));let b=SO(t),A=b!=="down"&&b!=="unresponsive",v=u.kind==="leader"&&b!=="down"&&Zc(p,u),E=i!==void 0&&nn(n)&&(!f||lo(f,
-    i.position)),k={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:vO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
-    position:Or(n)&&aO(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:Pn})=>Pn),replication:r.replication,isLeading:v,isPreparing:E?
-    A:u.kind==="leader"&&b!=="down"&&!v,...yO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
-    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:h,replaced:X,isDeposed:c,report:qy(k,e.report)}}function aO(t,e){return!e.isWritable&&t.incarnation?.isSaving?
-    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function dO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",$y(t,n.nextNumber));
+    if(!n)return aO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=dO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",cO(t,n,e.replaced)):void 0,
+    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Uy(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?uO(t,n,p,u,r):void 0,h=f?.
+    stream&&s.add("scan",pO(t,n,e.scan,p,s));f&&h?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,lt(t)).file});let y=s.add("adoption",Wy(t,n)),S=t.isSavingRecord?void 0:
+    y??fO(t,n,u,f);S&&s.add("record",mO(t,a,S));let b=gO(t),A=b!=="down"&&b!=="unresponsive",v=u.kind==="leader"&&b!=="down"&&Zc(p,u),E=i!==void 0&&nn(n)&&(!f||lo(f,
+    i.position)),k={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:SO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
+    position:Or(n)&&iO(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:Pn})=>Pn),replication:r.replication,isLeading:v,isPreparing:E?
+    A:u.kind==="leader"&&b!=="down"&&!v,...hO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
+    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:h,replaced:X,isDeposed:c,report:qy(k,e.report)}}function iO(t,e){return!e.isWritable&&t.incarnation?.isSaving?
+    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function aO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",$y(t,n.nextNumber));
     let r=t.epochRecord?0:Qc(t),s=e.report?.ballot===Ve&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
     vering",canServe:!1,ballot:Ve,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Jl,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:Ve,
-    role:{},report:qy(o,e.report)}}function cO(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=mp(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Cy(
+    role:{},report:qy(o,e.report)}}function dO(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=mp(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Cy(
     t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||zt(o,t.plan.me)&&o.replicationId===
-    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function lO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return m({staysMaster:!1},
-    "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(h=>h.term.epoch>i.epoch);if(!o&&(a||uO(t,e)))return m({staysMaster:!1},
+    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function cO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return m({staysMaster:!1},
+    "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(h=>h.term.epoch>i.epoch);if(!o&&(a||lO(t,e)))return m({staysMaster:!1},
     "demoting the replaced master");if(!o||o.master===s.ordinal)return m({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:l}=D(t,d.at),
-    u=c>=o.epoch&&l>=P(s.sentinels.length),p=r-d.at;if(!u&&p<oO&&!d.hasRedirected){let h={sentinels:c>=o.epoch?0:20};return{...m({staysMaster:!0,replaced:d},"waitin\
-    g for the announcement",h),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...m(f,"redirecting the clients"),again:10}}function uO(t,{ballot:e}){
-    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=P(r.sentinels.length)}function pO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
+    u=c>=o.epoch&&l>=P(s.sentinels.length),p=r-d.at;if(!u&&p<sO&&!d.hasRedirected){let h={sentinels:c>=o.epoch?0:20};return{...m({staysMaster:!0,replaced:d},"waitin\
+    g for the announcement",h),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...m(f,"redirecting the clients"),again:10}}function lO(t,{ballot:e}){
+    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=P(r.sentinels.length)}function uO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
     record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(i,a,lt(t));if(d==="waiting")return Kc(t,l);let u=By(t,n,r);if(!(!u||c===void 0||o||ze(t)&&!s))return Kc(t,tn(
-    i,a,{run:c,info:u})??l)}function fO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading t\
+    i,a,{run:c,info:u})??l)}function pO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading t\
     he AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return m(void 0,"not needed");let i=s.nextNumber();return{
-    ...m({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function mO(t,e,n,r){if(n.kind!=="sealed")return gp(e);let{plan:s,server:o}=t,
-    i=R(t),a=fp(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return ze(t)?Od(e,d):hp(e,d,s.strict&&s.syncsWrites)??Od(e,d)}function hO(t,e,n){
+    ...m({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function fO(t,e,n,r){if(n.kind!=="sealed")return gp(e);let{plan:s,server:o}=t,
+    i=R(t),a=fp(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return ze(t)?Od(e,d):hp(e,d,s.strict&&s.syncsWrites)??Od(e,d)}function mO(t,e,n){
     let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.
     run?"demote":"follow";d.push(g(c,{newMaster:F(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let l of[
     "incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
     let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...m(void 0,"writing to the volume"),orders:[...a,
-    {do:"save-record",record:n}],log:d}}function yO(t,e,n){let r=n&&gO(t,e);return{hasCaughtUp:r,aofId:r?mo(t):void 0}}function gO(t,e){let[n,{run:r}]=[R(t),t.server];
-    return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function SO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
+    {do:"save-record",record:n}],log:d}}function hO(t,e,n){let r=n&&yO(t,e);return{hasCaughtUp:r,aofId:r?mo(t):void 0}}function yO(t,e){let[n,{run:r}]=[R(t),t.server];
+    return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function gO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
     r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":Zl(t)?xe(t)<e.since?"loading":"down":t.busySince!==void 0?Tn(t)?"busy":"unresponsive":Z(C(
-    t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function vO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
+    t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function SO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
     return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function qy(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
-    e[r]))return t}return e}var wO=900,bO=3e3,us=50,RO=10,EO=200,Gy={heartbeat:po+us};function Yy(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return m(e,"node loss d\
+    e[r]))return t}return e}var vO=900,wO=3e3,us=50,bO=10,RO=200,Gy={heartbeat:po+us};function Yy(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return m(e,"node loss d\
     etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+Gy.heartbeat;
     if(a===void 0||a!==e.master||!c)return m({master:a,since:d},"the master is reachable",Gy);if(Gi(e))return m(e,"the master's node was reported as lost",Ky);if(e.
-    probeResult)return m(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<bO?m(e,"the master's heartbeats have not been steady for long enough \
-    for node loss detection"):AO(t,e,a,s-o.lastAt,n)}function AO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
+    probeResult)return m(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<wO?m(e,"the master's heartbeats have not been steady for long enough \
+    for node loss detection"):EO(t,e,a,s-o.lastAt,n)}function EO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return m({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=EO).length;if(r>=wO&&l>=RO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Ky,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    filter(({at:y})=>i-y>=RO).length;if(r>=vO&&l>=bO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Ky,why:"the master's node is lost",log:[g("node-lost",{master:n,
     silentMs:Math.round(r),attempts:d.length})],again:us};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<us)return{...m(e,u),again:us-
     (i-p)};let f=s(),h=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:h,number:f}],needs:{},why:u,
-    again:us}}var Ky={sentinels:50,own:50};function Gi({declaredLostAt:t}){return t!==void 0}var MO=5,OO=2e4,xO=6e5;function Xy(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<xO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!bn(n))return m(
+    again:us}}var Ky={sentinels:50,own:50};function Gi({declaredLostAt:t}){return t!==void 0}var AO=5,MO=2e4,OO=6e5;function Xy(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<OO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!bn(n))return m(
     {askedAt:o},"nothing to move");let i=_(t);if(i.some(({hasLeftSlowDisk:u})=>u))return m({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/MO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return m({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,l=d.filter(u=>!oe(u)).map(({ordinal:u})=>u);return s-c<OO||l.length===0?m({since:c,askedAt:o},"the disk is slow"):m({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var zy="/switchover";var PO=500;function Jy(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return m(Yi,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
-    r.since&&s-i<5e3)return{...m(e,"start requested"),again:100};if(o.there&&o.foreign)return m(Yi,`${o.fault}`);let a=n&&!Rt(t)?kO(t,n):void 0,d=o.there&&o.fault!==
+    disk?.latencyMs??0)/AO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return m({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,l=d.filter(u=>!oe(u)).map(({ordinal:u})=>u);return s-c<MO||l.length===0?m({since:c,askedAt:o},"the disk is slow"):m({successors:l.sort((u,p)=>u-
+    p),askedAt:s},"moving to a faster disk")}var zy="/switchover";var xO=500;function Jy(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return m(Yi,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
+    r.since&&s-i<5e3)return{...m(e,"start requested"),again:100};if(o.there&&o.foreign)return m(Yi,`${o.fault}`);let a=n&&!Rt(t)?PO(t,n):void 0,d=o.there&&o.fault!==
     void 0&&n?.choice?.position.epoch!==0;if(!n||!(nn(n)&&!d||a!==void 0||!M(t)))return{...m(Yi,tl,{servers:200,sentinels:200}),again:200};let c=I(t.servers.get(a??
-    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<PO)return{...m(Yi,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
-    TO(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
+    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<xO)return{...m(Yi,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
+    IO(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
     movedAside:o.fault&&`damaged-file (${o.fault})`},h=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&h.push(g("full-sync-needed",
-    {},u)),{...m({startedAt:s,substitute:l},"starting the server"),orders:p,log:h}}var tl="there is no master yet",Yi={};function kO(t,e){let n=rn(e)?.master,r=F(t,
-    n);if(r===void 0||n===e.ordinal)return;let s=I(t.servers.get(r),t.now-j);return L(t,n)?.isLeading||s?.role==="master"?r:void 0}var IO=1e3,Qy=50,Zy="the master's\
-     backlog no longer has the missed writes. Raise replicationBacklog";function eg(t,e){let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":
-    !n?.isOnDisk||n.loading||n.syncing||n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===
-    t.server.run?"a client had made the replica writable":e?.skipped?"the replica had skipped a replicated command":_(t).some(({server:s,canServe:o})=>s==="running"&&
-    o)?void 0:"no other server kept running":"the topology was read-only"}function TO(t,e){let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!ct(t))return{};
-    let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+1<(e.backlogStart??1/0)&&(o=Zy):o="the master has restarted, or has chan\
-    ged more than once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function ps(t,e){return e!==void 0&&
-    ze(t)&&R(t)?.linkDownMs===1/0}function Ki(t,e){let n=R(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}
-    function tg(t,e){let n=R(t);if(!e||!n)return m(e,"no AOF is waiting to be enabled");if(Ki(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...m(e,"\
-    a client has overwritten the AOF"),orders:d}}if(!n.hasStoppedAof)return m(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="s\
-    napshot"){let d=[g("full-sync-needed",{},Zy)];return{...m({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.loading||n.streamOffset===void 0)return m(
-    e,"waiting for the first sync",{own:Qy});let o=t.now-s>=IO,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:e;return{...m(a,"enabling the AOF",{own:Qy}),
-    orders:i}}var rl=3e3,rg=100,_O=1e3,NO=5e3,CO=150,LO=15e3,DO=3,FO=38e3,jO=4;function sg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    {},u)),{...m({startedAt:s,substitute:l},"starting the server"),orders:p,log:h}}var tl="there is no master yet",Yi={};function PO(t,e){let n=rn(e)?.master,r=F(t,
+    n);if(r===void 0||n===e.ordinal)return;let s=I(t.servers.get(r),t.now-j);return L(t,n)?.isLeading||s?.role==="master"?r:void 0}var kO=1e3,Qy=50;function Zy(t,e){
+    let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||n.streamOffset===void 0?"the server stopped bef\
+    ore it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made the replica writable":e?.skipped?"the replica ha\
+    d skipped a replicated command":_(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function IO(t,e){
+    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!ct(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
+    1<(e.backlogStart??1/0)&&(o="the master's backlog no longer has the missed writes. Raise replicationBacklog"):o="the master has restarted, or has changed more t\
+    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function ps(t,e){return e!==void 0&&ze(t)&&R(
+    t)?.linkDownMs===1/0}function Ki(t,e){let n=R(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function eg(t,e){
+    let n=R(t);if(!e||!n)return m(e,"no AOF is waiting to be enabled");if(Ki(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...m(e,"a client has over\
+    written the AOF"),orders:d}}if(!n.hasStoppedAof)return m(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[
+    g("full-sync-needed",{},"the master has refused a partial resync. Its log has the reason")];return{...m({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.
+    loading||n.streamOffset===void 0)return m(e,"waiting for the first sync",{own:Qy});let o=t.now-s>=kO,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
+    e;return{...m(a,"enabling the AOF",{own:Qy}),orders:i}}var rl=3e3,ng=100,TO=1e3,_O=5e3,NO=150,CO=15e3,LO=3,DO=38e3,FO=4;function rg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(b,A)=>{let v=u?.term.
-    epoch??0,E=b==="slow-disk"?n.fasterReplicas:void 0;return ng(t,d,{cause:b,request:A,candidates:E,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:b})=>b===r.id)){let b=BO(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):sl(d,{id:r.id,outcome:"refused",reason:b})}if(c)return ng(
-    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):$O(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return m(d,"no switchover");if(n.fasterReplicas)return f(
-    "slow-disk");if(!t.plan.strict)return m(d,"no switchover");let y=u.server==="running"&&$i(t,u.term.epoch)?d.downSince??i:void 0,S=UO(t,u,y);return S?f(S):m(y===
-    d.downSince?d:{...d,downSince:y},"no switchover")}function $O(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
-    ning")&&s<rl?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-FO&&WO(t,n)?{...m(e,"the master needs this replica to accept writes"),again:200}:dg(t,m(e,
-    "not master"),n)}function WO(t,e){let{servers:n,minReplicas:r}=t.plan,s=_(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
-    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function UO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    epoch??0,E=b==="slow-disk"?n.fasterReplicas:void 0;return tg(t,d,{cause:b,request:A,candidates:E,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
+    c?.request?.id&&!l?.some(({id:b})=>b===r.id)){let b=UO(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):sl(d,{id:r.id,outcome:"refused",reason:b})}if(c)return tg(
+    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):jO(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return m(d,"no switchover");if(n.fasterReplicas)return f(
+    "slow-disk");if(!t.plan.strict)return m(d,"no switchover");let y=u.server==="running"&&$i(t,u.term.epoch)?d.downSince??i:void 0,S=WO(t,u,y);return S?f(S):m(y===
+    d.downSince?d:{...d,downSince:y},"no switchover")}function jO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
+    ning")&&s<rl?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-DO&&$O(t,n)?{...m(e,"the master needs this replica to accept writes"),again:200}:ag(t,m(e,
+    "not master"),n)}function $O(t,e){let{servers:n,minReplicas:r}=t.plan,s=_(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function WO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&_(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=T(a,s-j);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function og({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function sg({current:t},e){if(!(!t||t.phase==="preflight"||e.
     ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function fs({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function BO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    void 0||e!==void 0}function UO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function ng(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return qO(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
-    server has exited");let l=_(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?HO(t,c,i):n.phase==="ca\
-    tch-up"?VO(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<rl?ht(c,"starting the electio\
-    n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function HO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function tg(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return VO(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
+    server has exited");let l=_(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?BO(t,c,i):n.phase==="ca\
+    tch-up"?HO(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<rl?ht(c,"starting the electio\
+    n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function BO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
     i<rl?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),l=C(t),u=I(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=D(t,i);if(y.
     answered<P(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return mt(t,e,"a failover or another\
-     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=rg),f=ig(t,o).map(y=>ag(
+     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=ng),f=og(t,o).map(y=>ig(
     t,y,u,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
-    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function ig(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
-    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=L(t,a);return d?.skipped?2:d&&(oe(d)||bn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function ag(t,e,n,r,s=o=>o.
+    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function og(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
+    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=L(t,a);return d?.skipped?2:d&&(oe(d)||bn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function ig(t,e,n,r,s=o=>o.
     offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=I(i,r);if(!a||_e(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
     s loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=L(t,e);if(!d)return`the agent of ${o} does\
      not reply`;let c=_(t).some(l=>l.hasCaughtUp&&l.canServe&&!oe(l));return d.disk?.hasFailed||oe(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
-    `${o} is more than ${rg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function VO(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:I(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=ig(t,s),c=d.find(p=>ag(t,p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&
-    L(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=CO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
-    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?NO:_O;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
-    lica did not catch up within ${a/1e3} s`)}function qO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
-    1;if(b>=DO)return mt(t,e,"this server was elected again");let{cause:A,request:v,candidates:E}=i;return ht({...e,current:{cause:A,request:v,candidates:E,phase:"p\
+    `${o} is more than ${ng} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function HO(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:I(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=og(t,s),c=d.find(p=>ig(t,p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&
+    L(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=NO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
+    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?_O:TO;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
+    lica did not catch up within ${a/1e3} s`)}function VO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
+    1;if(b>=LO)return mt(t,e,"this server was elected again");let{cause:A,request:v,candidates:E}=i;return ht({...e,current:{cause:A,request:v,candidates:E,phase:"p\
     reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=F(t,d),l=D(t,i.since),u=l.epoch>i.epoch&&l.votes>=P(o.sentinels.length),p=i.pausedMs??(u?Math.round(
     s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?mt(t,e,"the server has exited"):r-i.
-    since>=LO?mt(t,e,"the election did not finish in time"):ht({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
+    since>=CO?mt(t,e,"the election did not finish in time"):ht({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
     (i.phase!=="election"||d!==(f.to??d)))return mt(t,e,`a failover promoted server ${d} in the meantime`);let h=p??0,y={...e,current:void 0,lastMs:h};return{...f?sl(
     y,{id:f.id,outcome:"switched",master:d,writesPausedMs:h}):ht(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:h})]}}function mt(t,{current:e,
     ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return sl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,
-    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return dg(t,{...m(n,r),log:i})}function dg(t,e,n){
-    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:eg(t,n)}]}}function sl(t,e){let n=[e,...t.results??[]].slice(
-    0,jO),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ht(t,e,n){return{...m(
-    t,e,n),again:20}}var ms=250,GO=250,YO=500,KO=700,XO=5e3;function cg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return m(e,"fencing is off in thi\
-    s topology");let a=R(t);if(!a)return m(Xi(e),"no server");if(a.role!=="master")return i.fenced?ug(e,"no longer master"):m(Xi(e),"not master");if(!n)return m(i.fenced?
-    fg(e):Xi(e),"a switchover is in progress");if(i.fenced)return JO(t,e,a);let d=zO(t,a);if(d.replicas>=r.minReplicas)return m(Xi(e),"enough replicas confirm write\
+    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return ag(t,{...m(n,r),log:i})}function ag(t,e,n){
+    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Zy(t,n)}]}}function sl(t,e){let n=[e,...t.results??[]].slice(
+    0,FO),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ht(t,e,n){return{...m(
+    t,e,n),again:20}}var ms=250,qO=250,GO=500,YO=700,KO=5e3;function dg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return m(e,"fencing is off in thi\
+    s topology");let a=R(t);if(!a)return m(Xi(e),"no server");if(a.role!=="master")return i.fenced?lg(e,"no longer master"):m(Xi(e),"not master");if(!n)return m(i.fenced?
+    pg(e):Xi(e),"a switchover is in progress");if(i.fenced)return QO(t,e,a);let d=XO(t,a);if(d.replicas>=r.minReplicas)return m(Xi(e),"enough replicas confirm write\
     s",ol);let{sentinelsRepliedAt:c}=o,l=ol,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<ms)return{memory:e,orders:[],
-    needs:l,why:u,again:ms-(s-c)};let p=o.unconfirmedSince??s,f=tx(t,p);return f>=P(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
-    why:u,again:ms}:s-p<GO||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:ms},why:"too few replicas confir\
-    m writes; querying the Sentinels",again:50}:{...lg({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
-    replicas-and-sentinel-majority-unreachable"})]}}function lg(t){return{...m(t,"isolated: writes are paused",QO),again:200}}function zO(t,e){let{confirmed:n,now:r,
-    confirmPendingSince:s=r}=t;if(r-s>=YO)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<j)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=gt).length;return{
-    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var ol={confirmed:ms,own:1e3},QO={own:200,sentinels:200};function JO(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
+    needs:l,why:u,again:ms-(s-c)};let p=o.unconfirmedSince??s,f=ex(t,p);return f>=P(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
+    why:u,again:ms}:s-p<qO||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:ms},why:"too few replicas confir\
+    m writes; querying the Sentinels",again:50}:{...cg({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
+    replicas-and-sentinel-majority-unreachable"})]}}function cg(t){return{...m(t,"isolated: writes are paused",zO),again:200}}function XO(t,e){let{confirmed:n,now:r,
+    confirmPendingSince:s=r}=t;if(r-s>=GO)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<j)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=gt).length;return{
+    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var ol={confirmed:ms,own:1e3},zO={own:200,sentinels:200};function QO(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
     t)?.infoAt??o,a=n.replicas.filter(({online:h,lagMs:y})=>h&&i-y-gt>=o).length,d=Math.max(o+1,s-gt),c=D(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
-    e.fence.replicasConnectedSince??s:void 0,p=ZO(t,d)>=P(r.sentinels.length),f=u!==void 0&&s-u>=XO&&!ex(t,d);return l&&p||f?ug(e,"no longer isolated"):lg({fence:{fencedAt:o,
-    replicasConnectedSince:u},saved:e.saved})}function ug(t,e){return{...m(fg(t),e,ol),log:[g("fence-lifted")]}}function ZO(t,e){let n=Math.max(KO,t.plan.downAfter/
-    2),r=0;for(let s of t.sentinels.values()){let o=T(s,e);(o!==void 0&&!pg(o)&&o.heardMs<=n||!o&&_e(s)&&s.askedAt>=e)&&r++}return r}function ex(t,e){return[...t.sentinels.
-    values()].some(n=>{let r=T(n,e);return r!==void 0&&pg(r)})}function pg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function tx(t,e){let n=0;for(let{contact:r,
+    e.fence.replicasConnectedSince??s:void 0,p=JO(t,d)>=P(r.sentinels.length),f=u!==void 0&&s-u>=KO&&!ZO(t,d);return l&&p||f?lg(e,"no longer isolated"):cg({fence:{fencedAt:o,
+    replicasConnectedSince:u},saved:e.saved})}function lg(t,e){return{...m(pg(t),e,ol),log:[g("fence-lifted")]}}function JO(t,e){let n=Math.max(YO,t.plan.downAfter/
+    2),r=0;for(let s of t.sentinels.values()){let o=T(s,e);(o!==void 0&&!ug(o)&&o.heardMs<=n||!o&&_e(s)&&s.askedAt>=e)&&r++}return r}function ZO(t,e){return[...t.sentinels.
+    values()].some(n=>{let r=T(n,e);return r!==void 0&&ug(r)})}function ug({subjectivelyDown:t,objectivelyDown:e}){return t||e}function ex(t,e){let n=0;for(let{contact:r,
     askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Xi(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
-    function fg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var nx=6e3,mg=1e4,rx=500;function hg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(yg,"no server");let a=il(t,e),d=R(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=rx||!c&&a.pausedAt!==
+    function pg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var tx=6e3,fg=1e4,nx=500;function mg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(hg,"no server");let a=il(t,e),d=R(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=nx||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!u)return{...m(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...m(f,l),orders:[{do:"\
-    unpause",number:p}]};let h=n==="fenced"||n==="throttled"?o.downAfter+nx:Math.max(mg,o.grace-mg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
-    se",ms:h,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...m({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var yg={mayBePaused:!1};
+    unpause",number:p}]};let h=n==="fenced"||n==="throttled"?o.downAfter+tx:Math.max(fg,o.grace-fg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
+    se",ms:h,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...m({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var hg={mayBePaused:!1};
     function il({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
-    pausedAt??e}:yg}var sx=700;function gg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<zr)return ox(t,r===e.offset?e:{...e,offset:r});
+    pausedAt??e}:hg}var rx=700;function yg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<zr)return sx(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...m(d,"the clock has stepp\
-    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function ox({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return m(n,"the clock is steady");
-    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=sx?{...m({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:m(
-    n,o)}function Sg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var dl=6e4,ix=500,ax=1e4,al=50,dx=20;function bg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return m(e,"the\
-     server is not listening");let a=cx(t,n,r);if(a!==void 0)return vg(t,e,{reason:a});if(o-(t.busySince??o)>=ax&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...m({...e,
+    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function sx({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return m(n,"the clock is steady");
+    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=rx?{...m({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:m(
+    n,o)}function gg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var dl=6e4,ox=500,ix=1e4,al=50,ax=20;function wg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return m(e,"the\
+     server is not listening");let a=dx(t,n,r);if(a!==void 0)return Sg(t,e,{reason:a});if(o-(t.busySince??o)>=ix&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...m({...e,
     scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-
-    d:0;if(i.pendingSince===void 0)return m(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=ix?Math.max(p,u):p,h=Math.max(dl,r.isStopping?s.
+    d:0;if(i.pendingSince===void 0)return m(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=ox?Math.max(p,u):p,h=Math.max(dl,r.isStopping?s.
     grace:0),S=s.strict&&!s.holdsReplies&&n&&!rr(t,r.own)?s.maxLag:h,b={orders:[],needs:{},why:"waiting for the server's reply",again:al};if(f<S-2*al)return{...b,memory:e};
-    let A=ux(t,e),v={...e,runs:A};return f<S||o-A.since<al?{...b,memory:v}:vg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function cx(t,e,{own:n,isUnloaded:r,
+    let A=lx(t,e),v={...e,runs:A};return f<S||o-A.since<al?{...b,memory:v}:Sg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function dx(t,e,{own:n,isUnloaded:r,
     hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":Rt(t)?.isStaged?"recovering-f\
     rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:ze(t)&&R(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&R(t)?.linkUp?"re\
-    plica-was-writable":o?"commands-skipped":e&&lx(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:Tn(t)?_(t).length+1<P(i.servers.length)&&!i.holdsReplies&&
-    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function lx(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
-    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function vg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...m(e,"the server was k\
-    illed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function ux({now:t,realNow:e},{runs:n}){let r=e-
-    t;return n!==void 0&&r-n.stalledMs<dx?n:{since:t,stalledMs:r}}var wg=8e3,px=20;function Rg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
-    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<px?i.everyMs:wg};if(!r.hasSentinel||t.sentinel.state!=="running")return m(i,"no Sentine\
+    plica-was-writable":o?"commands-skipped":e&&cx(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:Tn(t)?_(t).length+1<P(i.servers.length)&&!i.holdsReplies&&
+    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function cx(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
+    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Sg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...m(e,"the server was k\
+    illed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function lx({now:t,realNow:e},{runs:n}){let r=e-
+    t;return n!==void 0&&r-n.stalledMs<ax?n:{since:t,stalledMs:r}}var vg=8e3,ux=20;function bg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
+    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<ux?i.everyMs:vg};if(!r.hasSentinel||t.sentinel.state!=="running")return m(i,"no Sentine\
     l is running");if(!n||n.at<=i.seenAt)return m(i,"no new CPU sample",d);if(n.percent<Cs){let l={everyMs:cl,seenAt:n.at,normalSamples:a+1};return m(l,"CPU usage i\
     s normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return m(l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
-    wg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
-    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var cl=1e3;var fx=5e3,mx=6e4;function Eg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(or,"no active server");if(n.isSaving)return m(
+    vg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
+    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var cl=1e3;var px=5e3,fx=6e4;function Rg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(or,"no active server");if(n.isSaving)return m(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return m(
-    or,"the master has an ID for its data set");let c=e.askingSince??r,l=Be(t).map(i).find(Boolean),u=Be(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<fx?m({askingSince:c},
+    or,"the master has an ID for its data set");let c=e.askingSince??r,l=Be(t).map(i).find(Boolean),u=Be(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<px?m({askingSince:c},
     "asking",ge):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:or}}if(!s.linkUp)return m(or,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<mx)return m(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return m(or,"querying the master",ge);if(d!==o.id){let c=n.peers.
+    s.master&&r-a.at<fx)return m(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return m(or,"querying the master",ge);if(d!==o.id){let c=n.peers.
     get(s.master)?.record,l=c?.phase==="active"?ut([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:or}}return m({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var or={};var hx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",yx="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Ag(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:ee(t).some(({ballot:o})=>!o.isWritable)}function Mg(t){
-    let{record:e,isSaving:n}=t.incarnation,r=m(void 0,"no peer has a newer record",ge);if(!e||e.phase==="new"||n)return r;let s=gx(t,e),o=ut([e,...s]);if(!o||o===e.
+    master,at:r}},"the ID of the data set is current")}var or={};var mx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",hx="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Eg(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:ee(t).some(({ballot:o})=>!o.isWritable)}function Ag(t){
+    let{record:e,isSaving:n}=t.incarnation,r=m(void 0,"no peer has a newer record",ge);if(!e||e.phase==="new"||n)return r;let s=yx(t,e),o=ut([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===qt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(Gc(t,e,d),i):
-    B(ll(e,o),i)}function gx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=ee(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Og(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!Sx(t,a.record)),s=ut([e,...r.map(([,a])=>a.record)]),o=a=>!s||!qt(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function Sx({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function xg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !gn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...m(e,hx),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Be(t).some(i=>I(t.servers.get(i),s-j)))return{...m(e,yx,{servers:200}),again:100}}function Pg(t){return t.order==="writer"||t.order==="allow-\
-    start"}function kg(t,e){return!(e.order==="writer"&&!gn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
-    ter"?vx(t,e):U(e)}function vx(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(Df(s,r.writer))return U(e);if(!Ff(s,r.writer))return U(e,"The role of t\
+    B(ll(e,o),i)}function yx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=ee(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Mg(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!gx(t,a.record)),s=ut([e,...r.map(([,a])=>a.record)]),o=a=>!s||!qt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function gx({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Og(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !gn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...m(e,mx),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Be(t).some(i=>I(t.servers.get(i),s-j)))return{...m(e,hx,{servers:200}),again:100}}function xg(t){return t.order==="writer"||t.order==="allow-\
+    start"}function Pg(t,e){return!(e.order==="writer"&&!gn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
+    ter"?Sx(t,e):U(e)}function Sx(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(Df(s,r.writer))return U(e);if(!Ff(s,r.writer))return U(e,"The role of t\
     he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Do);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
     standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:ll(r,s));let a=gn(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?wx(t,e)??i({...hs(n,r),writer:s}):r.load?.replaces?i(ll(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function wx(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=I(C(n),r.command?.sentAt??
+    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?vx(t,e)??i({...hs(n,r),writer:s}):r.load?.replaces?i(ll(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function vx(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=I(C(n),r.command?.sentAt??
     s);if(!(i?.master===o&&!i.loading))return r.command?ft(r,"detaching from the bridge"):!i||i.loading?Je(t,e,"The head is not running, or is loading its data."):En(
     t,a=>({do:"set-feeder",number:a}))}function ll({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
     phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function hs({epochRecord:t},e){let n=e.writer&&jf(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var bx=4e3,_g="The head has no link to the feeder (the process that imports data).";function Ng(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=bx;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    epoch,writer:n}}var wx=4e3,Tg="The head has no link to the feeder (the process that imports data).";function _g(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=wx;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...m({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&An(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return ft({},"becoming the head");let c=Rx(t,s,r);if(c)return U(i,c);let l=Ax({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function Rx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?Ex(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:$f)}function Ex(t,e,n){if(e.
+    riter"&&i.writer.migration))return ft({},"becoming the head");let c=bx(t,s,r);if(c)return U(i,c);let l=Ex({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function bx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?Rx(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:$f)}function Rx(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>qt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
     import would replace.`;let{writer:s}=e,o=gn(s)?s:void 0,{servers:i}=t.plan,a=Vi(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
     Do:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&ec(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${ec(s)}.`}function Ax(t,e){
-    if(Pg(e))return kg(t,e);switch(e.order){case"attach":return Mx(t,e);case"record":return Ox(t,e);case"promote":return xx(t,e);case"restore":return Oy(t,e);case"r\
-    eplace":return _y(t,e)}}function Mx(t,e){let{record:n}=t;if(gn(n.writer)&&!H(n))return Ig(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    ndby, and only the other site's data set.";if(n.order==="promote"&&ec(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${ec(s)}.`}function Ex(t,e){
+    if(xg(e))return Pg(t,e);switch(e.order){case"attach":return Ax(t,e);case"record":return Mx(t,e);case"promote":return Ox(t,e);case"restore":return Oy(t,e);case"r\
+    eplace":return _y(t,e)}}function Ax(t,e){let{record:n}=t;if(gn(n.writer)&&!H(n))return kg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return Fg(n,{source:r,state:"loading"});return Cg(t,e)??Ig(t,e)}function Cg(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state!=="loading"||o.source!==r)return Dg(n,{source:r,state:"loading"});return Ng(t,e)??kg(t,e)}function Ng(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Be(n).filter(u=>!o.has(u)),a=I(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
     a.replicas.some(p=>p.address===u),c=Be(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return Je(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Ig(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    indexOf(c);return Je(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function kg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=I(C(n),t.receivedAt);return!d||d.loading?Je(t,e,"The head is not running, or is loading its files."):En(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Vt(n,I(C(n),r.command.sentAt))?
-    U(e):ft(r,"attaching")}function Ox(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Dg(r,e.load))===JSON.stringify(r))return Cg(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=I(C(n),s);if(!o||!ul(o))return Je(t,e,_g)}return Fg(r,e.load)}function xx(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=I(C(n),o),u=l&&ul(l)?Tg(n,l,e.offset,o):_g;if(u)return Je(
+    U(e):ft(r,"attaching")}function Mx(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Lg(r,e.load))===JSON.stringify(r))return Ng(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=I(C(n),s);if(!o||!ul(o))return Je(t,e,Tg)}return Dg(r,e.load)}function Ox(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=I(C(n),o),u=l&&ul(l)?Ig(n,l,e.offset,o):Tg;if(u)return Je(
     t,e,u);let p=qi(l?.keys??0,zc(r));return p?U(e,p):En(t,f=>({do:"set-feeder",number:f}))}let i=I(C(n),s.command.sentAt);if(!i||Vt(n,i))return ft(s,"detaching fro\
-    m the feeder");let a=Tg(n,i,e.offset,o);if(a)return U(e,a);let d=ky(n,r.load,Lg(n,i,e.offset,o)),c=hs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
-    eder-request"),memory:s}}function Tg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=Lg(t,e,n,
-    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function Lg(t,e,n,r){return Be(t).filter(
+    m the feeder");let a=Ig(n,i,e.offset,o);if(a)return U(e,a);let d=ky(n,r.load,Cg(n,i,e.offset,o)),c=hs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
+    eder-request"),memory:s}}function Ig(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=Cg(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function Cg(t,e,n,r){return Be(t).filter(
     o=>{let i=I(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!ul(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function ul({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Dg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Fg(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Dg(t,e)}],needs:{},why:"saving",log:n}}var Px=3e4;function jg(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Ag(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",xy(c));let l=Og(Py(c)),u=()=>r.hasOrdered("save-incarnation")?kx(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",My(c)),a&&r.add("writer",Mg(u())),o?.phase==="promoting"?r.add("promotion",_x(u(),o)):o?.phase!=="active"&&r.add("phase",Ry(
-    u()));let p=r.add("feeder-order",Ng(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Nx(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",Ix(l,e.feederLostAt))})}function $g({incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Yc({incarnation:t})}function kx(t){
-    return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Ix(t,e=t.now){let n=R(t);if(!t.isHead||!Vt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(
-    void 0,"no feeder is lost");if(t.now-e<Px)return m(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"t\
-    he feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Tx=500;function _x(t,e){let{incarnation:n,epochRecord:r}=t,s=m(void 0,"waiting for a majority of the s\
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Lg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Dg(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Lg(t,e)}],needs:{},why:"saving",log:n}}var xx=3e4;function Fg(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Eg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",xy(c));let l=Mg(Py(c)),u=()=>r.hasOrdered("save-incarnation")?Px(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",My(c)),a&&r.add("writer",Ag(u())),o?.phase==="promoting"?r.add("promotion",Tx(u(),o)):o?.phase!=="active"&&r.add("phase",Ry(
+    u()));let p=r.add("feeder-order",_g(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",_x(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",kx(l,e.feederLostAt))})}function jg({incarnation:t}){return t!==void 0&&(t.record?.phase??"new")==="new"&&Yc({incarnation:t})}function Px(t){
+    return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function kx(t,e=t.now){let n=R(t);if(!t.isHead||!Vt(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(
+    void 0,"no feeder is lost");if(t.now-e<xx)return m(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"t\
+    he feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Ix=500;function Tx(t,e){let{incarnation:n,epochRecord:r}=t,s=m(void 0,"waiting for a majority of the s\
     ervers to record the promotion",ge);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;if([...n.peers.values()].some(
     u=>u.record.phase==="active")||qc(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,c=r?.term.isWritable===
-    !1&&r.term.epoch>i,l=ut([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promotion-superseded")}function Nx(t,e){
-    let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return m(void 0,"not ordered");let s=I(C(t),r-Tx),o={...m(void 0,"promoting",{own:20}),again:20};
+    !1&&r.term.epoch>i,l=ut([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promotion-superseded")}function _x(t,e){
+    let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return m(void 0,"not ordered");let s=I(C(t),r-Ix),o={...m(void 0,"promoting",{own:20}),again:20};
     if(_(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",{order:"promote"},"Either this pod is \
     not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(Vt(t,s))return{...o,orders:[{do:"\
     set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(hs(t,{...e,writer:i}),"manual-promotion")}function pl(t){let{sentinelState:e,
     sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??ee(t).find(({isLeading:i})=>i)?.term,o=F(t,s?.master);return!s||s.isWritable||o===void 0||
-    e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Cx=3e3,Lx={own:20,servers:250},Wg={own:250,servers:250};function Ug(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return m(void 0,"flow control is off\
-     in this topology");if(o?.role!=="master")return m(void 0,"not master");let i=r.maxLag/2,a=Ui(n,r),d=a&&Dx(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return m(void 0,
-    "the replicas keep up");if(s-d>=Cx)return{...m(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return m(e,"too few replicas acknowledge",Wg);let{
+    e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Nx=3e3,Cx={own:20,servers:250},$g={own:250,servers:250};function Wg(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return m(void 0,"flow control is off\
+     in this topology");if(o?.role!=="master")return m(void 0,"not master");let i=r.maxLag/2,a=Ui(n,r),d=a&&Lx(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return m(void 0,
+    "the replicas keep up");if(s-d>=Nx)return{...m(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return m(e,"too few replicas acknowledge",$g);let{
     offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),h=c-(f[0]?.offset??c),y=l>r.maxLag||
-    l>0&&o.offset-c>h;return{...m({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?Wg:Lx),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
-    maxLag})]}}function Dx({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var Fx=100,Vg=200,Bg=50,jx=1e4,$x=2,Wx=.7,Hg=2500;function qg(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return m({maintenance:o,saved:e.saved},"no server is running",{own:Vg})}return s.role==="master"?Ux(t,e,s,n):Vx(t,e,s,r&&!t.plan.strict)}function Ux(t,{
-    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=Gg(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
+    l>0&&o.offset-c>h;return{...m({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?$g:Cx),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
+    maxLag})]}}function Lx({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var Dx=100,Hg=200,Ug=50,Fx=1e4,jx=2,$x=.7,Bg=2500;function Vg(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return m({maintenance:o,saved:e.saved},"no server is running",{own:Hg})}return s.role==="master"?Wx(t,e,s,n):Hx(t,e,s,r&&!t.plan.strict)}function Wx(t,{
+    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=qg(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
     rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let h=s,
-    y=d&&xe(t)-d.at>=1e3*Wx,S=r.replicas.filter(({online:x})=>x).map(({address:x})=>x),b=_(t).flatMap(({aofId:x})=>x??[]),A=[mo(t),...b,...S],v=d?.files.length!==A.
-    length||A.some(x=>!d?.files.includes(x)),E=d&&t.now-d.at>=jx,k=!d||d.epoch!==h||v||y&&r.changes!==d.changes||E,X=d?.epoch!==h||r.offset>d.offset;k&&X&&S.length>=
-    t.plan.minReplicas?(i.push({do:"mark",epoch:h,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:h,offset:r.offset,changes:r.changes+$x,files:A,at:t.now},c=
+    y=d&&xe(t)-d.at>=1e3*$x,S=r.replicas.filter(({online:x})=>x).map(({address:x})=>x),b=_(t).flatMap(({aofId:x})=>x??[]),A=[mo(t),...b,...S],v=d?.files.length!==A.
+    length||A.some(x=>!d?.files.includes(x)),E=d&&t.now-d.at>=Fx,k=!d||d.epoch!==h||v||y&&r.changes!==d.changes||E,X=d?.epoch!==h||r.offset>d.offset;k&&X&&S.length>=
+    t.plan.minReplicas?(i.push({do:"mark",epoch:h,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:h,offset:r.offset,changes:r.changes+jx,files:A,at:t.now},c=
     "master, position mark written"):l=b.some(x=>!d?.files.includes(x))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=Hx(t)?Bg:1e3,f=l||d?.epoch!==s&&Bx(t,s)?Bg:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function Bx(t,e){let{persistent:n,minReplicas:r}=t.
-    plan;return!n||e===void 0?!1:_(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function Hx({now:t,plan:e,sentinels:n}){let r=T(n.get(e.nearest),
-    t-Hg);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=T(s,t-Hg);return o!==void 0&&o.epoch<r.epoch})}function Vx(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:Vg,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!zt(r,t.plan.me),p=ps(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:h}=Gg(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&xe(t)-(c??-1/0)>=
-    1e3/2){let[b,A]=s?[0,"lagging"]:[Fx,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
-    role:"replica",file:h,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function Gg({
+    p=Bx(t)?Ug:1e3,f=l||d?.epoch!==s&&Ux(t,s)?Ug:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function Ux(t,e){let{persistent:n,minReplicas:r}=t.
+    plan;return!n||e===void 0?!1:_(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function Bx({now:t,plan:e,sentinels:n}){let r=T(n.get(e.nearest),
+    t-Bg);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=T(s,t-Bg);return o!==void 0&&o.epoch<r.epoch})}function Hx(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:Hg,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!zt(r,t.plan.me),p=ps(t,n.restart)&&!l?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:h}=qg(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&xe(t)-(c??-1/0)>=
+    1e3/2){let[b,A]=s?[0,"lagging"]:[Dx,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
+    role:"replica",file:h,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function qg({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var qx=3,fl=1200,Gx=4e3,Yx=6e4,Kx=m({},"no sync is failing");function Yg(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return m(e,"no server");if(o.role==="master"||
-    o.linkUp||n.isLeading)return Kx;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var Vx=3,fl=1200,qx=4e3,Gx=6e4,Yx=m({},"no sync is failing");function Gg(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return m(e,"no server");if(o.role==="master"||
+    o.linkUp||n.isLeading)return Yx;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return m(d,"waiting before the next full sync");if(o.master===s.me)return m({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=fl):u&&p>qx,h=I(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=h}=d,
+    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=fl):u&&p>Vx,h=I(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=h}=d,
     S=(h??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let b={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return m(b,
-    "trying to sync",r-c>=fl?{servers:1e3}:void 0)}return Xx(t,{...d,failures:p})}function Xx({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(Yx,
-    n.delayMs?2*n.delayMs:Gx),a=t+i+e.ordinal*fl;return{...m({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var Kg=50,Xg=500,zx=3e3;function zg(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=F(t,n.master);if(c===void 0||d<r.epoch||o||
+    "trying to sync",r-c>=fl?{servers:1e3}:void 0)}return Kx(t,{...d,failures:p})}function Kx({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(Gx,
+    n.delayMs?2*n.delayMs:qx),a=t+i+e.ordinal*fl;return{...m({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var Yg=50,Kg=500,Xx=3e3;function Xg(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=F(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!M(t))return m(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let h=ee(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&h<a.minReplicas&&i-u<Kg)return{...m(l,"waiting for the replicas to join"),again:u+Kg-i}}else{let h=(p??u)+
-    Xg,y=!1;for(let S of t.sentinels.values())y||=(T(S,h)?.epoch??d)<d;if(!y)return m(l,"the Sentinels report the current epoch")}return{...m({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Qg(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return ml;if(R(t)?.role!=="master"){for(let y of i.values())if(T(y,o-Xg)?.failoverInProgress)return{...ml,needs:{own:50}};return ml}let{since:a,number:d}=e,
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&h<a.minReplicas&&i-u<Yg)return{...m(l,"waiting for the replicas to join"),again:u+Yg-i}}else{let h=(p??u)+
+    Kg,y=!1;for(let S of t.sentinels.values())y||=(T(S,h)?.epoch??d)<d;if(!y)return m(l,"the Sentinels report the current epoch")}return{...m({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function zg(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return ml;if(R(t)?.role!=="master"){for(let y of i.values())if(T(y,o-Kg)?.failoverInProgress)return{...ml,needs:{own:50}};return ml}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...m(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>zx)return m(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(b=>b.leader===
+    void 0||o-a>Xx)return m(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(b=>b.leader===
     y&&b.epoch===S).length>=P(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return m(e,"no elected Sentinel lists this server as promoted",c);let{epoch:h}=u;return{...m({since:a},"announced the promotion",{sentinels:0}),
     orders:[{do:"announce",master:s.me,epoch:h}],log:[g("promotion-announced",{epoch:h,elected:`${p}`,oldMaster:F(t,n.master)})]}}var ml=m({},"no promotion by a Sen\
-    tinel");var zi=2e9;function ys({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function Jg(t){let{incarnation:e,plan:n,sentinel:r,
+    tinel");var zi=2e9;function ys({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function Qg(t){let{incarnation:e,plan:n,sentinel:r,
     sentinels:s}=t;if(!ys(t)&&e?.record?.phase!=="promoting")return!1;let o=T(s.get(n.nearest),r.since);return o===void 0||o.downAfter===zi}function Qi(t){if(!ys(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-j;return n.hasSentinel&&r.state!=="absent"&&!T(s.get(n.nearest),o)||D(t,o).answered<P(n.sentinels.length)}
-    function Zg(t,{downAfter:e}){return t.downAfter===zi&&t.monitorsReplica===!0&&t.heardMs<e}var eS=6e4,Qx=400,Jx=1e3,Zx=500;function tS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Jx,Math.floor(r/2))}function nS(t,e,n){let{plan:r,now:s,
-    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=T(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return m(e,"no Sentinel is running");if(Zg(a,r)&&!n.isNodeLost)
-    return{...m(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=e0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
-    l=n.isPatient||d!==void 0?eS:r.downAfter,u=n.isNodeLost?Qx:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return m(e,"down-after is set");let{orderedAt:f=-1/0}=e,
-    h=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!h&&(!p||i.viewAt>=f&&s-f>=Zx);return{memory:{ms:u,run:o.run,isConfirmed:h,busyAt:d,orderedAt:y?s:f},orders:y?
-    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function e0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
+    function Jg(t,{downAfter:e}){return t.downAfter===zi&&t.monitorsReplica===!0&&t.heardMs<e}var Zg=6e4,zx=400,Qx=1e3,Jx=500;function eS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Qx,Math.floor(r/2))}function tS(t,e,n){let{plan:r,now:s,
+    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=T(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return m(e,"no Sentinel is running");if(Jg(a,r)&&!n.isNodeLost)
+    return{...m(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=Zx(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
+    l=n.isPatient||d!==void 0?Zg:r.downAfter,u=n.isNodeLost?zx:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return m(e,"down-after is set");let{orderedAt:f=-1/0}=e,
+    h=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!h&&(!p||i.viewAt>=f&&s-f>=Jx);return{memory:{ms:u,run:o.run,isConfirmed:h,busyAt:d,orderedAt:y?s:f},orders:y?
+    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function Zx(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
     c=d===void 0?"running":Tn(t)?"busy":"unresponsive",l=n?c:L(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&rr(t,r);if(l==="bus\
-    y"||p){let f=g("busy",{downAfterMs:eS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
+    y"||p){let f=g("busy",{downAfterMs:Zg,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
     "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var Ji={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
-    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},t0=Object.keys(
-    Ji),n0=3,r0=6e5,s0=25e3,rS={sentinels:1e3},sS={sentinels:250,claims:250};function oS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
-    return m(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=r0&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return m(i,"the local Sentinel was killed");let a=o0(t,n);return a?Ji[a]==="useless"?hl(t,i,a):i.restarts>=n0?Ss(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):Ji[a]==="blind"&&i0(t)?hl(t,i,a):a0(t,i,a):Ss({...i,missing:void 0},"the local Sentinel needs no restart")}function o0({
-    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return t0.find(s=>n.includes(s)||r.some(
-    o=>o.reason===s))}function i0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&T(n.get(r),t-j)?.subjectivelyDown)}function a0(t,e,n){let{now:r,
-    plan:s}=t,o=Ji[n]!=="working",i=s.sentinels.filter(l=>!d0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=s0;return i.length>0&&!(o&&c)?Ss(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,rS):!o&&!c?Ss(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,rS):c0(t,d,n)}function d0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return gs(o,t)||o?.contact==="untrusted";let i=gs(o,t)?o?.view:void 0;
-    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function c0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
+    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},e0=Object.keys(
+    Ji),t0=3,n0=6e5,r0=25e3,nS={sentinels:1e3},rS={sentinels:250,claims:250};function sS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    return m(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=n0&&(i={...i,restarts:0}),
+    r-(i.killedAt??-1/0)<5e3)return m(i,"the local Sentinel was killed");let a=s0(t,n);return a?Ji[a]==="useless"?hl(t,i,a):i.restarts>=t0?Ss(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):Ji[a]==="blind"&&o0(t)?hl(t,i,a):i0(t,i,a):Ss({...i,missing:void 0},"the local Sentinel needs no restart")}function s0({
+    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return e0.find(s=>n.includes(s)||r.some(
+    o=>o.reason===s))}function o0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&T(n.get(r),t-j)?.subjectivelyDown)}function i0(t,e,n){let{now:r,
+    plan:s}=t,o=Ji[n]!=="working",i=s.sentinels.filter(l=>!a0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    a.since>=r0;return i.length>0&&!(o&&c)?Ss(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,nS):!o&&!c?Ss(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,nS):d0(t,d,n)}function a0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return gs(o,t)||o?.contact==="untrusted";let i=gs(o,t)?o?.view:void 0;
+    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function d0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let h=o.get(f);return h?.contact==="untrusted"||gs(h,r)&&h?.claim?.isHeld});if(i)return Ss(e,`${n}: the Sentinel at ${i} restarts f\
-    irst`,sS);let a=f=>m({...e,claim:f},`${n}: claiming the next restart`,sS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
+    irst`,rS);let a=f=>m({...e,claim:f},`${n}: claiming the next restart`,rS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
     get(s.nearest);if(gs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
     claim.at>l;return[...o.values()].every(f=>f===c||!gs(f,r)||u(f)&&f.viewAt>l)?hl(t,e,n):a({...d,shownAt:l})}function gs(t,e){return t?.contact==="answered"&&!Z(t,
     e)}function Ss(t,e,n){return t.claim?{...m({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:m(t,e,n)}function hl({now:t},e,n){let r=e.restarts+ +(e.
     killedAt===void 0&&n!=="read-only");return{...m({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[g("s\
-    entinel-killed",{reason:n})]}}var l0=1e4,u0=3e3;function iS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?cS(t,e):p0(t,e):m(e,"no Sentinel in this pod")}function aS({
-    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=dl}function p0(t,e){let{now:n,plan:r,sentinel:s,
+    entinel-killed",{reason:n})]}}var c0=1e4,l0=3e3;function oS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?dS(t,e):u0(t,e):m(e,"no Sentinel in this pod")}function iS({
+    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=dl}function u0(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=T(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return m(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
     ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
-    hadDataRecorded:!0}),l.saved.patient&&f0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
-    why:l.why,log:l.log}}function f0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&h0(t,e.master);if(r.why="the local Sentinel has \
+    hadDataRecorded:!0}),l.saved.patient&&p0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
+    why:l.why,log:l.log}}function p0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&m0(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
-    e.epoch>0)&&s-o>=l0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&m0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
-    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function m0(t,e){let{masterRepliesSince:n,
-    reconnectAfter:r=u0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
-    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function h0({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var y0=1e4,g0=500;function dS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
-    return ys(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?cS(t,e):m(e,"a cutover is pending"),needs:Qi(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
-    m(e,"no Sentinel runs while the topology is read-only")}function cS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<5e3?{...m(e,"start requested"),again:100}:r.master!==void 0?lS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    S0(t,Zi(e,{adoptingSince:o,startedAt:void 0}),o)}function S0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=R0(t,i?
-    a:o??n);if(d.asking!==void 0)return i?yl(e):gl(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?w0(d):void 0;if(l!==void 0)
-    return gl(e,l,{sentinels:500});let u=v0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return yl(Zi(e,{adopted:u,
-    seesDown:p}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,y0)+1e3;return{...yl(Zi(e,{adopted:u,seesDown:p,heldUntil:r+h})),log:[g("sentinel-start-delayed",
-    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return b0(t,Zi(e,E0),u,c.answered)}function v0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
-    epoch:n}:t}function w0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
-    ach other's certificates":void 0}function b0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
-    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return lS(t,e,n?.master??o.servers[0],a,
+    e.epoch>0)&&s-o>=c0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&f0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function f0(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=l0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function m0({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var h0=1e4,y0=500;function aS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    return ys(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?dS(t,e):m(e,"a cutover is pending"),needs:Qi(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
+    m(e,"no Sentinel runs while the topology is read-only")}function dS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<5e3?{...m(e,"start requested"),again:100}:r.master!==void 0?cS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    g0(t,Zi(e,{adoptingSince:o,startedAt:void 0}),o)}function g0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=b0(t,i?
+    a:o??n);if(d.asking!==void 0)return i?yl(e):gl(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?v0(d):void 0;if(l!==void 0)
+    return gl(e,l,{sentinels:500});let u=S0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return yl(Zi(e,{adopted:u,
+    seesDown:p}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,h0)+1e3;return{...yl(Zi(e,{adopted:u,seesDown:p,heldUntil:r+h})),log:[g("sentinel-start-delayed",
+    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return w0(t,Zi(e,R0),u,c.answered)}function S0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function v0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function w0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return cS(t,e,n?.master??o.servers[0],a,
     d)}function Zi(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function gl(t,e,n){return{...m(t,e,n),again:100}}function yl(t){return gl(t,"delaying the start, \
-    so that this Sentinel cannot vote twice in one election",{sentinels:g0})}function R0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
+    so that this Sentinel cannot vote twice in one election",{sentinels:y0})}function b0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
     plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=T(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
     s,t.now))n.someUnreached=!0;else if(_e(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var E0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function lS(t,e,n,r,s){let o=t.sentinelState.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var R0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function cS(t,e,n,r,s){let o=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=ys(t)&&{downAfter:zi};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var A0=4e3;function uS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=T(r.get(t.nearest),Math.max(n.since,e-
-    j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function pS({now:t},e){return e!==void 0&&t-e>=A0}var M0=1e3,ea=3e4,O0=8,ta=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=x0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var E0=4e3;function lS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=T(r.get(t.nearest),Math.max(n.since,e-
+    j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function uS({now:t},e){return e!==void 0&&t-e>=E0}var A0=1e3,ea=3e4,M0=8,ta=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=O0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=M0&&e-a>=ea,c=e-(i[0]?.at??s)>=ea;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,O0-1);return{reason:r,since:s,changedAt:o,logged:[
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=A0&&e-a>=ea,c=e-(i[0]?.at??s)>=ea;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,M0-1);return{reason:r,since:s,changedAt:o,logged:[
     {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
-    void 0?void 0:{reason:a,since:d},again:i}}};function x0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
+    void 0?void 0:{reason:a,since:d},again:i}}};function O0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
     confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Sl(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Ve,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},lag:ds,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
     hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},
-    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:cl,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function fS(t,e){let n=new ta(e.numbers),r={...e};r.receiving=jg(t,r.receiving,r.member.report,n);let s=$g(t);if(!s){t.plan.hasServer&&(P0(t,r,n),k0(t,r,n),T0(t,
-    r,n),_0(t,r,n)),C0(t,r,n);let i=oS(t,r.sentinelRestart,L0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",gg(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):D0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function P0(t,e,n){let{throttled:r=!1}=e.
-    saved;e.lag=n.add("lag",ry(t,e.lag,r)),e.throttle=n.add("flow-control",Ug(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
+    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:cl,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function pS(t,e){let n=new ta(e.numbers),r={...e};r.receiving=Fg(t,r.receiving,r.member.report,n);let s=jg(t);if(!s){t.plan.hasServer&&(x0(t,r,n),P0(t,r,n),I0(t,
+    r,n),T0(t,r,n)),N0(t,r,n);let i=sS(t,r.sentinelRestart,C0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",yg(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):L0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function x0(t,e,n){let{throttled:r=!1}=e.
+    saved;e.lag=n.add("lag",ry(t,e.lag,r)),e.throttle=n.add("flow-control",Wg(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
     let o=Ly(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:i});let a=by(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function k0(t,e,n){let{report:r}=e.member;
+    (e.saved={...e.saved,hasSkipped:i});let a=by(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function P0(t,e,n){let{report:r}=e.member;
     e.disk=n.add("disk",Yh(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Xy(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Qh(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",Yg(t,e.syncBackoff,r))}function I0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...Dy(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function T0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=il(t,e.pause);let{pausedAt:o}=e.
+    n.add("sync-backoff",Gg(t,e.syncBackoff,r))}function k0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...Dy(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function I0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=il(t,e.pause);let{pausedAt:o}=e.
     pause;e.nodeLoss=n.add("node-loss",Yy(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
-    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",sg(t,e.switchover,a));let d=Hy(t,e.member);
-    if(d&&s){let b={member:d,own:s,switchover:og(e.switchover,s),isNodeLost:Gi(e.nodeLoss)},{failover:A,ballot:v,choice:E}=n.add("failover",my(t,e.failover,b,n));e.
+    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",rg(t,e.switchover,a));let d=Hy(t,e.member);
+    if(d&&s){let b={member:d,own:s,switchover:sg(e.switchover,s),isNodeLost:Gi(e.nodeLoss)},{failover:A,ballot:v,choice:E}=n.add("failover",my(t,e.failover,b,n));e.
     failover=A,(v||E)&&(d={...d,ballot:v??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=ps(t,e.saved.restart),p=Ki(t,e.
     saved.restart),f=sy(t,e.lag,s,c),h=e.syncBackoff.heldUntil!==void 0;e.member=Vy(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
-    isSyncHeld:h,skipsRejectedIn:e.saved.skipsRejectedIn,health:I0(t,e)},n),e.start=n.add("start",xg(t,e.start)??Jy(t,e.start,d));let{report:y}=e.member;if(!y)return;
-    n.add("forced-promotion",hf(t,y)),e.announcement=n.add("announcement",zg(t,e.announcement,y));let S=Qg(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
-    tinel-promotion",S)}function _0(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
+    isSyncHeld:h,skipsRejectedIn:e.saved.skipsRejectedIn,health:k0(t,e)},n),e.start=n.add("start",Og(t,e.start)??Jy(t,e.start,d));let{report:y}=e.member;if(!y)return;
+    n.add("forced-promotion",hf(t,y)),e.announcement=n.add("announcement",Xg(t,e.announcement,y));let S=zg(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
+    tinel-promotion",S)}function T0(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
     saved,seenAsMaster:!1,fenced:!1,skipsRejectedIn:void 0,restart:y&&{substitute:y}}}let{role:i}=e.member.role;if(i){let y=i.kind==="follower"&&i.skipsRejected?i.epoch:
     void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||fs(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
-    "fence",cg(t,d,!a))),e.pause=n.add("pause",hg(t,e.pause,N0(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
-    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",qg(t,u,
-    l,p)));let f=n.add("restart",tg(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let h={own:s,isUnloaded:ps(t,f),hasLostFile:Ki(t,f),isStopping:e.
-    switchover.stopping!==void 0,needsRepair:Fy(t,s)};e.hang=n.add("hang",bg(t,e.hang,e.saved.seenAsMaster,h)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
-    add("incarnation-id",Eg(t,e.incarnationId)))}function N0({switchover:t,member:e,saved:n,throttle:r}){return fs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
-    enced":r?.pausesWrites?"throttled":void 0}function C0(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=dS(pl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
+    "fence",dg(t,d,!a))),e.pause=n.add("pause",mg(t,e.pause,_0(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
+    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",Vg(t,u,
+    l,p)));let f=n.add("restart",eg(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let h={own:s,isUnloaded:ps(t,f),hasLostFile:Ki(t,f),isStopping:e.
+    switchover.stopping!==void 0,needsRepair:Fy(t,s)};e.hang=n.add("hang",wg(t,e.hang,e.saved.seenAsMaster,h)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
+    add("incarnation-id",Rg(t,e.incarnationId)))}function _0({switchover:t,member:e,saved:n,throttle:r}){return fs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
+    enced":r?.pausesWrites?"throttled":void 0}function N0(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=aS(pl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
     l",l));return}e.clientRedirect=n.add("client-redirect",Vh(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
-    sentinel.state==="waiting"?m(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):iS(pl(t),r);Object.assign(e,n.add(
-    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:Gi(e.nodeLoss)};e.downAfter=n.add("down-after",nS(
-    t,e.downAfter,a)),e.sentinelElectedAt=uS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",Rg(t,e.busyLoop))}function L0(t,e){if(!M(t))return Jg(t)?[]:[
-    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),aS(t)&&n.push("unresponsive"),pS(t,e.sentinelElectedAt)&&n.push("fail\
-    over-stuck"),Sg(t,e.clockStep)&&n.push("clock-stepped"),n}function D0(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
+    sentinel.state==="waiting"?m(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):oS(pl(t),r);Object.assign(e,n.add(
+    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:Gi(e.nodeLoss)};e.downAfter=n.add("down-after",tS(
+    t,e.downAfter,a)),e.sentinelElectedAt=lS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",bg(t,e.busyLoop))}function C0(t,e){if(!M(t))return Qg(t)?[]:[
+    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),iS(t)&&n.push("unresponsive"),uS(t,e.sentinelElectedAt)&&n.push("fail\
+    over-stuck"),gg(t,e.clockStep)&&n.push("clock-stepped"),n}function L0(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
     M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==tl)return n.reasonOf("start");if(!(!r&&
     !vs(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function vs({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var na=class{passwordRotations;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
     let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:l}=e,{driver:u,lifecycle:p,executor:f,sentinelOrders:h}=n,{redis:y,
@@ -1755,11 +1755,11 @@ data:
     return n.saved.restart!==void 0||!R(e)||ze(e)}get isChangingMaster(){let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=D(e,e.now-pe);return r||n.switchover.
     current!==void 0||vs(n)}};var ra=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
-    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var ws=Number.NEGATIVE_INFINITY;function mS(){return{contact:"unknown",askedAt:ws,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:ws}}function hS(){return{
-    contact:"unknown",askedAt:ws,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:ws,vote:void 0,replicas:void 0,replicasAt:ws,claim:void 0}}var ir=5e3,vl=200,F0=3,ar=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var ws=Number.NEGATIVE_INFINITY;function fS(){return{contact:"unknown",askedAt:ws,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:ws}}function mS(){return{
+    contact:"unknown",askedAt:ws,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:ws,vote:void 0,replicas:void 0,replicasAt:ws,claim:void 0}}var ir=5e3,vl=200,D0=3,ar=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?F0:this.reconnectDelay(r),i=()=>Math.max(et(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?D0:this.reconnectDelay(r),i=()=>Math.max(et(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=ir&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
@@ -1770,9 +1770,9 @@ data:
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<ir){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=j0(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=F0(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function j0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var $0=50,W0=10,U0=50,B0=200,H0=500,V0=2e3,q0=1e3;function G0({state:t,since:e},n,r){return t==="waiting"?H0:t==="running"&&r-e<V0?W0:n===void 0||r-n<q0?U0:B0}var sa=class{constructor(e){
+    function F0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var j0=50,$0=10,W0=50,U0=200,B0=500,H0=2e3,V0=1e3;function q0({state:t,since:e},n,r){return t==="waiting"?B0:t==="running"&&r-e<H0?$0:n===void 0||r-n<V0?W0:U0}var sa=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),this.all=
     [...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
@@ -1785,17 +1785,17 @@ data:
     POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
     serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
     r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
-    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?yS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
-    yS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?hS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    hS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
     (s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,
-    unchanged:i}=this.props,a=mS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new ar({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
+    unchanged:i}=this.props,a=fS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new ar({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
     e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
     let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=
     e.minReplicas;return this.confirmed=a,d});return new ar({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
-    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=hS();this.sentinels.set(
+    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=mS();this.sentinels.set(
     e,a);let d=n.hasSentinel&&e===n.nearest;return new ar({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,
-    reconnectDelay:()=>this.sentinelReconnectMs??(d?$0:vl)})}localDelay(e){return G0(this.ownProcess,this.goneSince,e)}};function yS(t,e){return t===void 0||e===void 0?
-    t??e:Math.min(t,e)}var Y0=250,oa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    reconnectDelay:()=>this.sentinelReconnectMs??(d?j0:vl)})}localDelay(e){return q0(this.ownProcess,this.goneSince,e)}};function hS(t,e){return t===void 0||e===void 0?
+    t??e:Math.min(t,e)}var G0=250,oa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:An(n),attached:Vt(n,R(n)),lacksSentinel:r},
     o=Qi(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
@@ -1805,14 +1805,14 @@ data:
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
     POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of ls(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Y0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+G0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
     this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var ia=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function gS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function SS(t,{member:e,disk:n,
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function yS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function gS(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
     unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=L(t,l.term.master,1.2*bt);return p?.isLeading===!0&&p.server==="running"&&Kh(t,n)}var X0=4500,aa=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    gS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<X0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var z0=100,da=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
+    let p=L(t,l.term.master,1.2*bt);return p?.isLeading===!0&&p.server==="running"&&Kh(t,n)}var K0=4500,aa=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    yS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<K0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var X0=100,da=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new ia(d,c),this.peers=new sa({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new oa(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
     restartRequests:this.restartRequests,confirmed:void 0,confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Sl(
@@ -1824,43 +1824,43 @@ data:
     memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.
     ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(e)&&this.changed()}requestRestart(e,n,r){n&&this.restartRequests.
     set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:
-    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=fS}=this.props,{observed:s,peers:o}=this,
+    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=pS}=this.props,{observed:s,peers:o}=this,
     i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),o.tick(i));o.setLocalProcess(s.server),s.confirmed=o.confirmed,
-    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<z0;if(e&&
+    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<X0;if(e&&
     c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&
     u!==this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)
     n.log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
-    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&SS(this.observed,this.memory)}execute(e){
+    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&gS(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var wl=require("node:fs/promises"),cr=require("node:path");var RS=require("node:fs"),ca=require("node:fs/promises"),dr=require("node:path");var vS=require("node:net");var wS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function bS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var wl=require("node:fs/promises"),cr=require("node:path");var bS=require("node:fs"),ca=require("node:fs/promises"),dr=require("node:path");var SS=require("node:net");var vS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function wS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
     let l=xt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(xt(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(xt(a))??a,like:(a,d)=>a!==void 0&&(0,vS.isIP)(a)===0?o.get(d)??d:d}}function ES(t,e,n,{canonical:r}=wS){let s=(0,dr.join)(t,"sentinel"),{master:o,...i}=Ys(N((0,dr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Q0(o,
-    N(Ld(t)),n,r),...i,hadData:(0,RS.existsSync)(Ce(t,"had-data"))}}function Q0(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function AS(t){let e=(0,dr.join)(t,"sentinel");for(let n of await(0,ca.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ca.rm)((0,dr.join)(e,n),{force:!0})}async function MS(t,e,n){await Promise.all([J((0,dr.join)(t,"sentinel","sentinel\
-    .conf"),e),J(Ld(t),J0(n))])}function J0(t){return t.map((e,n)=>`${n} ${e}
+    isFormer:a=>i.has(a),canonical:a=>s.get(xt(a))??a,like:(a,d)=>a!==void 0&&(0,SS.isIP)(a)===0?o.get(d)??d:d}}function RS(t,e,n,{canonical:r}=vS){let s=(0,dr.join)(t,"sentinel"),{master:o,...i}=Ys(N((0,dr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:z0(o,
+    N(Ld(t)),n,r),...i,hadData:(0,bS.existsSync)(Ce(t,"had-data"))}}function z0(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function ES(t){let e=(0,dr.join)(t,"sentinel");for(let n of await(0,ca.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ca.rm)((0,dr.join)(e,n),{force:!0})}async function AS(t,e,n){await Promise.all([J((0,dr.join)(t,"sentinel","sentinel\
+    .conf"),e),J(Ld(t),Q0(n))])}function Q0(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var la=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
     n),l=await(0,wl.readFile)((0,cr.join)(s.configDir,"redis.conf"),"utf8"),u=fo(s.runDir);q(u);let{password:p,userLines:f}=a.auth("server",i,xm(s)),h=Pu({template:Mh(
-    l,s.engine,Eh(r.version)??""),loadDirectives:[Am,...c],busyReplyMs:tS(o),bind:Om(s),port:s.redisPort,dir:(0,cr.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?es(s):
+    l,s.engine,Eh(r.version)??""),loadDirectives:[Am,...c],busyReplyMs:eS(o),bind:Om(s),port:s.redisPort,dir:(0,cr.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?es(s):
     o.me,auth:{password:p,userLines:[...f,xf(s.runDir)]},login:Y(s,"replication",i.used),tls:d?.config});G((0,cr.join)(s.runDir,"redis.conf"),h),this.serverStarted(
     {token:r.token,aside:e===!0,substitute:n}),this.redis.order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){
     let n=this.sentinel.runningToken;n!==void 0&&(e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.
     waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,l=(0,cr.join)(s.dataDir,"sentinel"),u=ku({template:await(0,wl.readFile)(
     (0,cr.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fs(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,me:o.nearest,servers:o.servers,
     sentinels:o.sentinels,sentinelIds:o.sentinelIds,auth:d.auth("sentinel",a),serverLogin:Y(s,"sentinel",i.used),sentinelLogin:Y(s,"sentinel",a.used),tls:c?.config,
-    ...n});await MS(s.dataDir,u,o.servers),Sh(s.runDir),this.sentinel.order("start",r.token)}};var El=require("node:path");var OS=require("node:http");var Z0=1e3;function xS(t){let e=AbortSignal.timeout(Z0);return new Promise(n=>{(0,OS.request)({...t,path:wu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}function PS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var kS=require("node:net");var eP=["ECONNREFUSED","ECONNRESET"];function IS(t,e,n){let r=(0,kS.connect)({host:t,port:e});r.setTimeout(br,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(eP.includes(s)?"done":"refused"))}var bl=require("node:fs"),_S=require("node:fs/promises"),NS=require("node:path");var TS=Buffer.alloc(512),tP=["ENOSPC","EDQUOT"],ua=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,NS.join)(this.dataDir,
-    "disk-probe"),bl.constants.O_WRONLY|bl.constants.O_CREAT,432),await this.file.write(TS,0,TS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,_S.statfs)(this.
-    dataDir),this.file.sync()]);return e*n<pc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,tP.includes(e.code)?"refused":
-    "failed"}}};var Rl=require("node:path");async function CS(t){let e=(0,Rl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Wt((0,Rl.join)(e,n))}catch(n){
-    if(n.code!=="ENOENT")throw n}}var nP=["CONFIG","SET","appendonly","yes"],pa=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    ...n});await AS(s.dataDir,u,o.servers),Sh(s.runDir),this.sentinel.order("start",r.token)}};var El=require("node:path");var MS=require("node:http");var J0=1e3;function OS(t){let e=AbortSignal.timeout(J0);return new Promise(n=>{(0,MS.request)({...t,path:wu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}function xS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var PS=require("node:net");var Z0=["ECONNREFUSED","ECONNRESET"];function kS(t,e,n){let r=(0,PS.connect)({host:t,port:e});r.setTimeout(br,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(Z0.includes(s)?"done":"refused"))}var bl=require("node:fs"),TS=require("node:fs/promises"),_S=require("node:path");var IS=Buffer.alloc(512),eP=["ENOSPC","EDQUOT"],ua=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,_S.join)(this.dataDir,
+    "disk-probe"),bl.constants.O_WRONLY|bl.constants.O_CREAT,432),await this.file.write(IS,0,IS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,TS.statfs)(this.
+    dataDir),this.file.sync()]);return e*n<pc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,eP.includes(e.code)?"refused":
+    "failed"}}};var Rl=require("node:path");async function NS(t){let e=(0,Rl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Wt((0,Rl.join)(e,n))}catch(n){
+    if(n.code!=="ENOENT")throw n}}var tP=["CONFIG","SET","appendonly","yes"],pa=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
     o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new ua(e.settings.dataDir),this.markLink=new Re(en(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;markLink;diskProbe;writeQueue=Promise.resolve();flushing;unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
@@ -1868,7 +1868,7 @@ data:
     killSentinel(e.reason==="read-only")),"set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.
     do,()=>q((0,El.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),
     this.enqueueWrite(e.do,async()=>Qt((0,El.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(
-    nP)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
+    tP)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
     "set-feeder":e=>{this.roles.setFeeder(e,()=>this.mayImport(),n=>this.finish(e.number,n))},"read-position":({number:e})=>{this.writeQueue.then(this.readData).then(
     ()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-c\
     lients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),probe:({machine:e,number:n})=>this.probe(e,n),"probe-disk":({
@@ -1879,28 +1879,28 @@ data:
     join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){
     return this.failed("set-feeder",e),!1}}async setFact(e,n){e==="incomplete"&&n&&await this.guard.beforeDiscard(),(e==="incomplete"||e==="outdated")&&this.unwritten.
     add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await zp(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
-    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=CS(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
+    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=NS(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
     void 0})}async killScript(){let e=this.servers.link(this.context.plan.me);(await Promise.all(["SCRIPT","FUNCTION"].map(r=>e?.request([r,"KILL"])))).some(r=>r?.kind===
-    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,PS(s)))}pause({ms:e,drains:n,
-    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():xS({host:s,port:o}).
+    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,xS(s)))}pause({ms:e,drains:n,
+    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():OS({host:s,port:o}).
     then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(
-    e,s.sentinelPort);IS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
+    e,s.sentinelPort);kS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
     "CLIENT","LIST","TYPE","normal"]);for(let r of op(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
     all(kp(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Ip(e))}enqueueWrite(e,n){this.
     writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.
-    message}`))}};var Ml=require("node:fs"),ha=require("node:path");var LS=require("node:timers/promises"),Al=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,LS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function fa(t,e){let{delayMs:n,maxDelayMs:r=n,
+    message}`))}};var Ml=require("node:fs"),ha=require("node:path");var CS=require("node:timers/promises"),Al=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,CS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function fa(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Al(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
     a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),ma=require("node:path");var bs=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ma.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
     exec(N(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${gr(`${this.pathPrefix}.waiting`)} ${gr(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=DS(`${this.pathPrefix}.waiting`),this.running=DS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=LS(`${this.pathPrefix}.waiting`),this.running=LS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Nt.openSync)(`${this.pathPrefix}.orders`,Nt.constants.
     O_RDWR|Nt.constants.O_NONBLOCK);try{(0,Nt.writeSync)(r,`${e} ${n}
     `)}finally{(0,Nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
     nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,ma.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function DS(t){let[e,n=""]=(N(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var rP=5e3,FS="start",Ol=128,jS=[4,6,7,8,11].map(t=>Ol+t),sP=Ol+9,ya=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function LS(t){let[e,n=""]=(N(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var nP=5e3,DS="start",Ol=128,FS=[4,6,7,8,11].map(t=>Ol+t),rP=Ol+9,ya=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
     isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Yn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new bs(d,"redis",a.now(),c=>this.
     prepareServer(c),o),this.sentinel=new bs(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Ws(d),
     this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Ir};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
@@ -1912,27 +1912,27 @@ data:
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(FS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(DS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,ha.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...jS,sP].includes(this.redis.lastExit()?.status??
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...FS,rP].includes(this.redis.lastExit()?.status??
     0);this.needsFullSync=s&&o||(0,Ml.existsSync)(Ce(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,ha.join)(n.runDir,"promote")),q(Fe(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(FS,a,"error")}await this.retryUntilSuccess("\
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(DS,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
     blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Bt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
     write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Ol||jS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Ol||FS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
     server?.substitute&&(0,Ml.existsSync)(fo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await Kd((0,ha.join)(e,"sentinel")),await AS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await fa(n,{delayMs:rP,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return ES(e.dataDir,e.masterName,n.servers,r)}};var $S=require("node:path");var ga=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
-    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<Xd||n?.isPreparing||n?.isLeading)return;q((0,$S.join)(
+    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await Kd((0,ha.join)(e,"sentinel")),await ES(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    await fa(n,{delayMs:nP,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return RS(e.dataDir,e.masterName,n.servers,r)}};var jS=require("node:path");var ga=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
+    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<Xd||n?.isPreparing||n?.isLeading)return;q((0,jS.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
     {order:"promote"},i))}};var Sa=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new oo(e);let{servers:c,sentinels:l}=this.transport;
     this.facts=new oi(o.dataDir),this.lifecycle=new ya(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
-    poll(a.now());let f=this.lifecycle.loadState(),{data:h,sentinelState:y}=this.lifecycle;this.recordFile=new ni(o.dataDir);let S={agentId:(0,WS.randomBytes)(8).toString(
+    poll(a.now());let f=this.lifecycle.loadState(),{data:h,sentinelState:y}=this.lifecycle;this.recordFile=new ni(o.dataDir);let S={agentId:(0,$S.randomBytes)(8).toString(
     "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:h,sentinelState:y,promoteOrdered:!1},b=new Wo(e,x=>this.executor.enqueueWrite(
     "save-incarnation",x));this.driver=new da({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:b});let{peers:A,results:v}=this.driver,E=new Ho(
     e,l,A.sentinels,S.agentId);this.roles=new ko(e,()=>dp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let k=new la(e,u,p,x=>this.guard.aroundStart(
@@ -1943,22 +1943,22 @@ data:
     driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:E,log:x=>n.log(x)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
     let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(Rt(this.driver.observed)&&i?.isPreparing&&
     i.choice?.isForced&&Br(n)){let d=await pf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
-    facts.write("skipped",!1),a}dropStagedFiles(){let{runDir:e,dataDir:n}=this.context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,US.existsSync)(
+    facts.write("skipped",!1),a}dropStagedFiles(){let{runDir:e,dataDir:n}=this.context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,WS.existsSync)(
     Fe(e))||await Mo(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;
     return new _o({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.
     tls?.transition!==void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],
-    onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var oP=["failover-completed","promotion-announced"],va=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){oP.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var sP=["failover-completed","promotion-announced"],va=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){sP.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var iP=1e4,aP=100,wa=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new Sa(e,this,n,()=>this.filesChanged()),this.driver=
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var oP=1e4,iP=100,wa=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new Sa(e,this,n,()=>this.filesChanged()),this.driver=
     this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new va;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new Q(
-    iP);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    oP);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
     nning":eu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
     local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new Us(this.context,{host:r,port:s})),this.observed.epochRecord&&this.parts.executor.enqueueWrite(
     "open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.
     parts.peerNetwork.listen(Dt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
-    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new Q(aP)};try{(0,Rs.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ed)||
+    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new Q(iP)};try{(0,Rs.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ed)||
     this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}defer(e){setImmediate(
     e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n),this.parts.promotionRequest.
     review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);let r=Math.min(this.fileCheck.due,this.parts.peerNetwork.
@@ -1974,188 +1974,189 @@ data:
     this.counters.silence(n?.pendingSince,e.now),this.counters.role(I(n,e.now-pe)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
     update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Rs.existsSync)((0,xl.join)(
     r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=gu(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Rs.existsSync)((0,xl.join)(
-    r,"promote")),this.parts.overrideRequest.poll()}};var BS=require("node:events"),HS=require("node:net");var Pl=["redis","sentinel","master","replica"],ba={reason:"the topology is receiving data",certain:!0};function VS(t){let e=t("master");return e?t("replica")?e===ba?"receiving":e.certain?"none":"unsure":"replica":"master"}var dP=5e3,cP=2e3,lP=1024,uP=/^\n{1,64}$/,
-    Ra=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,HS.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=cP,await(0,BS.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),dP).unref(),
+    r,"promote")),this.parts.overrideRequest.poll()}};var US=require("node:events"),BS=require("node:net");var Pl=["redis","sentinel","master","replica"],ba={reason:"the topology is receiving data",certain:!0};function HS(t){let e=t("master");return e?t("replica")?e===ba?"receiving":e.certain?"none":"unsure":"replica":"master"}var aP=5e3,dP=2e3,cP=1024,lP=/^\n{1,64}$/,
+    Ra=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,BS.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=dP,await(0,US.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),aP).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>lP?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>uP.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>cP?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>lP.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var ZS=require("node:crypto"),Aa=require("node:fs"),As=require("node:path");var qS=require("node:crypto"),GS=require("node:net"),YS=require("node:path");var kl=require("node:path");var lr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,kl.join)(e,"user-passwords"),this.stored=pP(N(this.path))}dir;users;path;stored;hashesOf(e){
+    `)}};var JS=require("node:crypto"),Aa=require("node:fs"),As=require("node:path");var VS=require("node:crypto"),qS=require("node:net"),GS=require("node:path");var kl=require("node:path");var lr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,kl.join)(e,"user-passwords"),this.stored=uP(N(this.path))}dir;users;path;stored;hashesOf(e){
     return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=qe((0,kl.join)(this.dir,r));if(s===void 0)return{
     user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=rt(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
-    changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function pP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function KS(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=Es(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>Il(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...Y(t,"agent",mP(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=h.kind==="reply"?Wn(h.reply):
+    changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function uP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function YS(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=Es(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>Il(p,f,await d(
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...Y(t,"agent",fP(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=h.kind==="reply"?Wn(h.reply):
     void 0;return y?{...Il(p,i,await d(y,"PING")),master:Ka(y)}:Il(p,i,h)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,nm)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}async function XS(t){let e=Es(t),n=s=>Ye({host:s,port:t.
-    sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function Il(t,e,n){let r=(0,GS.isIP)(
+    void 0?[]:n.map(p=>c(p,nm)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}async function KS(t){let e=Es(t),n=s=>Ye({host:s,port:t.
+    sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function Il(t,e,n){let r=(0,qS.isIP)(
     t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind==="denied"||s;return{service:r,port:e,problem:o?void 0:
-    ke(n)}}function mP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return nt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function Es(t){if(!t.
+    ke(n)}}function fP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return nt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function Es(t){if(!t.
     tls||!Pt(t))return;let{value:e,fault:n}=nr(t.tls.dir,er(t,t.tls));if(!e)throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}
-    async function zS(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
-    ""?[]:st(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,YS.join)(o,u))].map(u=>{let{value:p,fault:f}=qe(u);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>nt.load(s,{},u)),l=new lr(s,o,i);return{acceptedFor:await hP(t,i,e),isCurrent:d.
-    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function hP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    async function XS(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
+    ""?[]:st(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,GS.join)(o,u))].map(u=>{let{value:p,fault:f}=qe(u);if(p===void 0)throw new Error(`A new pod co\
+    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>nt.load(s,{},u)),l=new lr(s,o,i);return{acceptedFor:await mP(t,i,e),isCurrent:d.
+    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function mP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
     redisPort:i,sentinelPort:a}=t,d=Es(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,h)=>{let y=await Ye({host:r,port:l,tls:d},["AUTH",f,h],2500,
     Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${ke(
-    y)}.`)},p=l===a&&await u("default",(0,qS.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",He(n,"agent"))&&c.add(
-    "agent")}return[...c]}function Ea({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function QS(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=di(t,n),s=e.resolver(
+    y)}.`)},p=l===a&&await u("default",(0,VS.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",He(n,"agent"))&&c.add(
+    "agent")}return[...c]}function Ea({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function zS(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=di(t,n),s=e.resolver(
     es(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Pt(t)?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var JS="cli-password.",yP=6e4;function ev(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    c?o.redis:o.sentinel).plain}}var QS="cli-password.",hP=6e4;function ZS(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=gP(t,e,r);for(let{path:a,modifiedAt:d}of tv(t.runDir,new RegExp(`^${JS}`)))Date.now()-d>yP&&q(a);let o=(0,As.join)(t.runDir,`${JS}${(0,ZS.randomUUID)()}`);
+    tics":"default"),s=yP(t,e,r);for(let{path:a,modifiedAt:d}of ev(t.runDir,new RegExp(`^${QS}`)))Date.now()-d>hP&&q(a);let o=(0,As.join)(t.runDir,`${QS}${(0,JS.randomUUID)()}`);
     Qt(o,`${s??""}
-    `);let i=[...SP(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function gP(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:st(t);
+    `);let i=[...gP(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function yP(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:st(t);
     if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=qe((0,As.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
     let i=r?.default!=="closed";if(n==="default"&&i)return _l(t,e);let a=r&&Jt.find(c=>c===n);if(a)return He(_l(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
     iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Ma(t,e,n){let r=e==="redis"?t.redisPort:t.sentinelPort,s=Y(
     t,n,_l(t,e));return{host:t.local,port:r,tls:Es(t),...s}}function _l({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r==="sentinel"?e:"same",o=typeof s==
     "object"?s.file:t;if(s==="none"||o===void 0)return;let i=nt.load(n,qe(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error("The topology's Secr\
-    et has no valid password. Run status to see why.");return i.used}function SP(t,e){let n=Ea(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),s=["-h",t.local,
-    "-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=tv(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has \
+    et has no valid password. Run status to see why.");return i.used}function gP(t,e){let n=Ea(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),s=["-h",t.local,
+    "-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=ev(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has \
     no valid certificate yet. Run status to see why.");let i=a=>(0,As.join)(o.path,ne[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}
-    function tv(t,e){return(0,Aa.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,As.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Aa.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??
-    0}))}var Oa=require("node:os"),Dl=require("node:timers/promises");var nv=8e3,vP=128,wP=5,av=/^(agent|sentinel|gateway)-|^diagnose$/;async function dv(t,e){(0,Oa.setPriority)(Oa.constants.priority.PRIORITY_LOW);let n=["default",
-    Ou,...t.usersDir===void 0?[]:st(t)],r=async i=>{let[a,d]=await Promise.all([bP(i),ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:OP(
+    function ev(t,e){return(0,Aa.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,As.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Aa.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??
+    0}))}var Oa=require("node:os"),Dl=require("node:timers/promises");var tv=8e3,SP=128,vP=5,iv=/^(agent|sentinel|gateway)-|^diagnose$/;async function av(t,e){(0,Oa.setPriority)(Oa.constants.priority.PRIORITY_LOW);let n=["default",
+    Ou,...t.usersDir===void 0?[]:st(t)],r=async i=>{let[a,d]=await Promise.all([wP(i),sv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:MP(
     i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    rv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?rv(t,"sentinel",i=>ov(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function rv(t,e,n){let r={...Ma(t,e,"diagnostics"),connectTimeoutMs:nv},s=Ft.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
-    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,nv);if(i.kind!=="reply")throw new Error(ke(i));return i.reply})}finally{s.close()}}async function bP(t){
-    let e=await sv(t);await(0,Dl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([sv(t),t("SLOWLOG","GET",String(vP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=se(
-    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!av.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=jt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
-    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await EP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ro(d).
-    slice(0,wP),readers:Ll(d.map(sp).filter(({bytes:c})=>c>0))}}async function sv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
-    startsWith("errorstat_")||RP.test(n)))}var RP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function EP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    nv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?nv(t,"sentinel",i=>sv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function nv(t,e,n){let r={...Ma(t,e,"diagnostics"),connectTimeoutMs:tv},s=Ft.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
+    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,tv);if(i.kind!=="reply")throw new Error(ke(i));return i.reply})}finally{s.close()}}async function wP(t){
+    let e=await rv(t);await(0,Dl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([rv(t),t("SLOWLOG","GET",String(SP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=se(
+    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!iv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=jt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
+    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await RP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ro(d).
+    slice(0,vP),readers:Ll(d.map(sp).filter(({bytes:c})=>c>0))}}async function rv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
+    startsWith("errorstat_")||bP.test(n)))}var bP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function RP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),h=f>0?l[f]:void 0,y=h===void 0?null:await t("MEMORY","USAGE",h),S=h!==void 0&&typeof y=="number"?{name:Nl(h),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:vd(u)}});return Promise.all(i)}async function ov(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=jt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Jt.some(d=>d===i);return!o||a||av.
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:vd(u)}});return Promise.all(i)}async function sv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=jt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Jt.some(d=>d===i);return!o||a||iv.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
-    s("age-seconds"))}})}var AP=200,cv=5,MP=1e3,iv=120;async function OP(t,e,n){let r=[...Hs(e)].map(([a,d])=>({db:a,keys:d})),s=new Cl,o=performance.now()+n,i=!0;for(let[
+    s("age-seconds"))}})}var EP=200,dv=5,AP=1e3,ov=120;async function MP(t,e,n){let r=[...Hs(e)].map(([a,d])=>({db:a,keys:d})),s=new Cl,o=performance.now()+n,i=!0;for(let[
     a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let l="0";do{let u=performance.
-    now(),[p,f]=await t("SCAN",l,"COUNT",String(AP)),h=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())s.add(d,S,h[y]);l=p,await(0,Dl.setTimeout)(
-    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:rd(e),isComplete:i}}function Nl(t){return t.length>iv?`${t.slice(0,
-    iv)}\u2026`:t}function xP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Cl=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
-    "number")return;let s=xP(n),o=this.patterns.size<MP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
-    1,bytes:a+r}),r<=(this.largest[cv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Nl(n));this.largest=Ll([...d,{db:e,name:Nl(n),bytes:r}])}get result(){
+    now(),[p,f]=await t("SCAN",l,"COUNT",String(EP)),h=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())s.add(d,S,h[y]);l=p,await(0,Dl.setTimeout)(
+    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:rd(e),isComplete:i}}function Nl(t){return t.length>ov?`${t.slice(0,
+    ov)}\u2026`:t}function OP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Cl=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
+    "number")return;let s=OP(n),o=this.patterns.size<AP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
+    1,bytes:a+r}),r<=(this.largest[dv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Nl(n));this.largest=Ll([...d,{db:e,name:Nl(n),bytes:r}])}get result(){
     let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:Ll(e)}}};function Ll(t){
-    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,cv)}var Xv=require("node:path");var Ct=require("node:path");var xa="temp-count.aof",lv="appendonly.aof.2.incr.aof",PP=`redis.log(redis.LOG_WARNING, '${sm} ' .. redis.call('INFO', 'keyspace'))`,kP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function pv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(kP)??[],`port 0
+    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,dv)}var Kv=require("node:path");var Ct=require("node:path");var xa="temp-count.aof",cv="appendonly.aof.2.incr.aof",xP=`redis.log(redis.LOG_WARNING, '${sm} ' .. redis.call('INFO', 'keyspace'))`,PP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function uv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(PP)??[],`port 0
     unixsocket "${(0,Ct.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
     appenddirname ${xa}
-    `];return await $t((0,Ct.join)(s,xa),async i=>{await r.write(i);let a=[hn,lv];await J((0,Ct.join)(i,lv),uv("EVAL",PP,"0")+uv("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    `];return await $t((0,Ct.join)(s,xa),async i=>{await r.write(i);let a=[hn,cv];await J((0,Ct.join)(i,cv),lv("EVAL",xP,"0")+lv("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await J((0,Ct.join)(i,we),jn({base:mn,increments:a})),await J((0,Ct.join)(i,"redis.conf"),o.join(`
-    `))}),(0,Ct.join)(s,xa,"redis.conf")}function fv(t){return w.rm((0,Ct.join)(t,"redis",xa),{recursive:!0,force:!0})}function uv(...t){return`*${t.length}\r
+    `))}),(0,Ct.join)(s,xa,"redis.conf")}function pv(t){return w.rm((0,Ct.join)(t,"redis",xa),{recursive:!0,force:!0})}function lv(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var ka=require("node:fs/promises"),Ia=require("node:path"),Pv=require("node:timers/promises");var IP=3e3;async function ur({local:t,agentPort:e}){return qf({host:t,port:e,path:"/status?refresh",timeout:IP})}var Mn=require("node:path");var Pa=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Le+Lr)),this.checksum=
-    yv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Lr).toString("latin1")),n=e?this.last.subarray(
-    0,-Lr):this.last;if(n.at(-Le-1)!==re.end&&!e)throw new V("the dump is truncated");TP(n.subarray(-Le),yv([n.subarray(0,-Le)],this.checksum))}};function TP(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var _P=0x95ac9329ac4bc9b5n,Ms=8,pr=new Int32Array(Ms*256),fr=new Int32Array(
-    Ms*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^_P:e>>1n;pr[t]=Number(e>>32n),fr[t]=Number(e&0xffffffffn)}for(let t=256;t<Ms*256;t++){
-    let[e,n]=[pr[t-256],fr[t-256]];pr[t]=e>>>8^pr[n&255],fr[t]=(n>>>8|e<<24)^fr[n&255]}function mv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function hv(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function yv(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Ms<=o.length;i+=Ms){let a=n^mv(o,i),d=r^mv(o,i+4);n=hv(fr,a,d),r=hv(pr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^fr[a],r=r>>>8^pr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var NP=6,CP=255;function*gv(t){let e=NP;for(;e<t.length&&t[e]!==CP;){let{value:n,size:r}=LP(t,e);yield n,e+=r+DP(r)}}function LP(t,e){let n=t[e],r=(o,i)=>({value:t.
+    `).join("")}`}var ka=require("node:fs/promises"),Ia=require("node:path"),xv=require("node:timers/promises");var kP=3e3;async function ur({local:t,agentPort:e}){return qf({host:t,port:e,path:"/status?refresh",timeout:kP})}var Mn=require("node:path");var Pa=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(Le+Lr)),this.checksum=
+    hv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Lr).toString("latin1")),n=e?this.last.subarray(
+    0,-Lr):this.last;if(n.at(-Le-1)!==re.end&&!e)throw new V("the dump is truncated");IP(n.subarray(-Le),hv([n.subarray(0,-Le)],this.checksum))}};function IP(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var TP=0x95ac9329ac4bc9b5n,Ms=8,pr=new Int32Array(Ms*256),fr=new Int32Array(
+    Ms*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^TP:e>>1n;pr[t]=Number(e>>32n),fr[t]=Number(e&0xffffffffn)}for(let t=256;t<Ms*256;t++){
+    let[e,n]=[pr[t-256],fr[t-256]];pr[t]=e>>>8^pr[n&255],fr[t]=(n>>>8|e<<24)^fr[n&255]}function fv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function mv(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function hv(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Ms<=o.length;i+=Ms){let a=n^fv(o,i),d=r^fv(o,i+4);n=mv(fr,a,d),r=mv(pr,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^fr[a],r=r>>>8^pr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var _P=6,NP=255;function*yv(t){let e=_P;for(;e<t.length&&t[e]!==NP;){let{value:n,size:r}=CP(t,e);yield n,e+=r+LP(r)}}function CP(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new V(`invalid listpack element pref\
-    ix ${n}`)}function DP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Fl="vectorset",vv="Delete or convert the key, or use the source's engine.",Sv="Load the module on the target. In a topology, add it to 'modules'.";function FP(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function jP(t,e,n,r=vv){return new Dr(`${t.name} cannot hold the key ${FP(e)}: it ${n}. ${r}`,e)}function wv(t,e,n){
-    if(!(t.modules.filter(s=>s===Fl==(e===Fl)).length>0))throw n?jP(t,n,`has the module type ${e}`,e===Fl?vv:Sv):new Dr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Sv}`)}function*$P(t,e){let n=yield*t.byte();switch(n){case re.database:return{database:yield*t.length()};case re.expiresMs:return{expiresAt:yield*t.time()};case re.expires:
+    ix ${n}`)}function LP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Fl="vectorset",Sv="Delete or convert the key, or use the source's engine.",gv="Load the module on the target. In a topology, add it to 'modules'.";function DP(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function FP(t,e,n,r=Sv){return new Dr(`${t.name} cannot hold the key ${DP(e)}: it ${n}. ${r}`,e)}function vv(t,e,n){
+    if(!(t.modules.filter(s=>s===Fl==(e===Fl)).length>0))throw n?FP(t,n,`has the module type ${e}`,e===Fl?Sv:gv):new Dr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${gv}`)}function*jP(t,e){let n=yield*t.byte();switch(n){case re.database:return{database:yield*t.length()};case re.expiresMs:return{expiresAt:yield*t.time()};case re.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case re.idle:return{idle:yield*t.length()};case re.frequency:return{frequency:yield*t.byte()};case re.function:
     return{library:yield*t.string()};case re.sizes:return yield*Lt(t,2),{};case re.slotInfo:return yield*Lt(t,3),{};case re.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case re.moduleData:{let r=yield*Ev(t);return e&&wv(e,r),yield*Av(t),{}}default:throw new Vn(`opcode ${n}`)}}var Rv=16,jl=8,WP=new Set([O.string,
-    O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*UP(t,e){if(WP.has(e))return yield*t.
-    skipString();if($p.includes(e))return yield*HP(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*$l(t,yield*t.length());case O.hash:
+    skipString(),{};case re.moduleData:{let r=yield*Rv(t);return e&&vv(e,r),yield*Ev(t),{}}default:throw new Vn(`opcode ${n}`)}}var bv=16,jl=8,$P=new Set([O.string,
+    O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*WP(t,e){if($P.has(e))return yield*t.
+    skipString();if($p.includes(e))return yield*BP(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*$l(t,yield*t.length());case O.hash:
     return yield*$l(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Yt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
     sortedSet:return yield*Yt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case O.listQuicklist2:return yield*Yt(t,function*(){yield*t.length(),yield*t.skipString()});default:
     throw new Vn(`value type ${e}`)}}function*Yt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*$l(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var BP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Ev(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>BP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Av(t){for(let e=yield*t.length();e!==0;e=
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var UP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Rv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>UP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Ev(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new V(
-    `invalid tag ${e} in a module's data`)}function*HP(t,e,n){yield*$l(t,2*(yield*t.length())),yield*Lt(t,3),e>=O.stream2&&(yield*n(O.stream2,Lt(t,5))),yield*Yt(t,()=>VP(
-    t,e,n)),e>=O.stream4&&(yield*n(O.stream4,qP(t)))}function*VP(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=O.stream2&&(yield*n(O.stream2,Lt(t,1))),yield*Yt(t,function*(){
-    yield*t.skip(Rv+jl),yield*t.length()}),yield*Yt(t,function*(){yield*t.skipString(),yield*t.skip(jl),e>=O.stream3&&(yield*n(O.stream3,t.skip(jl))),yield*bv(t)}),
-    e>=O.stream5&&(yield*n(O.stream5,bv(t)))}function*bv(t){let e=yield*t.length();return yield*t.skip(Rv*e),e>0}function*qP(t){yield*Lt(t,2),yield*Yt(t,function*(){
-    yield*t.skipString(),yield*Yt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var GP=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
-    function*YP(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return KP(yield*t.string(),n);let s=yield*t.length();n.count?.(
+    `invalid tag ${e} in a module's data`)}function*BP(t,e,n){yield*$l(t,2*(yield*t.length())),yield*Lt(t,3),e>=O.stream2&&(yield*n(O.stream2,Lt(t,5))),yield*Yt(t,()=>HP(
+    t,e,n)),e>=O.stream4&&(yield*n(O.stream4,VP(t)))}function*HP(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=O.stream2&&(yield*n(O.stream2,Lt(t,1))),yield*Yt(t,function*(){
+    yield*t.skip(bv+jl),yield*t.length()}),yield*Yt(t,function*(){yield*t.skipString(),yield*t.skip(jl),e>=O.stream3&&(yield*n(O.stream3,t.skip(jl))),yield*wv(t)}),
+    e>=O.stream5&&(yield*n(O.stream5,wv(t)))}function*wv(t){let e=yield*t.length();return yield*t.skip(bv*e),e>0}function*VP(t){yield*Lt(t,2),yield*Yt(t,function*(){
+    yield*t.skipString(),yield*Yt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var qP=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
+    function*GP(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return YP(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===O.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===O.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function KP(t,e){let n=[...gv(t)];if(n.length%3!==0)throw new V("a hash has\
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function YP(t,e){let n=[...yv(t)];if(n.length%3!==0)throw new V("a hash has\
      an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var Wl=class extends Fr{*skipString(){yield*(yield*this.
-    peek())===XP?this.string():super.skipString()}},XP=195;async function Mv(t,e){let n=new Wl,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Bd(yield*n.take(Cr));
-    let a=0;for(let c=yield*n.peek();c!==re.end;c=yield*n.peek())c>=re.lowest?a+=yield*zP(n,c):(yield*QP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
+    peek())===KP?this.string():super.skipString()}},KP=195;async function Av(t,e){let n=new Wl,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Bd(yield*n.take(Cr));
+    let a=0;for(let c=yield*n.peek();c!==re.end;c=yield*n.peek())c>=re.lowest?a+=yield*XP(n,c):(yield*zP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>Le)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===Le}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
-    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Vn))throw a;return s}}function*zP(t,e){if(e!==re.sizes)return yield*$P(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*QP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*Ev(t),yield*Av(t)):
-    GP.includes(n)?yield*YP(t,n,{field:()=>{}}):yield*UP(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var Ov=Buffer.from(`\r
-    *`),JP=25;async function Ul(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Qe(t,"",e),c=await ZP(r),l=await tk(t.path,s,n),
+    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Vn))throw a;return s}}function*XP(t,e){if(e!==re.sizes)return yield*jP(t),0;yield*t.skip(1);
+    let n=yield*t.length();return yield*t.length(),n}function*zP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*Rv(t),yield*Ev(t)):
+    qP.includes(n)?yield*GP(t,n,{field:()=>{}}):yield*WP(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var Mv=Buffer.from(`\r
+    *`),QP=25;async function Ul(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Qe(t,"",e),c=await JP(r),l=await ek(t.path,s,n),
     u=[...i===void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The fil\
     es do not show how up to date they are."],p=jn({base:mn,increments:[hn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.
-    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await J((0,Mn.join)(f,mn),xv(c)),await J((0,Mn.join)(f,hn),xv(l)),await J(
-    (0,Mn.join)(f,we),p)}}}async function*xv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function ZP(t){if(t===void 0)return{pieces:Wd(),
-    report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(t),{size:n}=await w.stat(t);if(await ek(t,n))return{pieces:[
-    {path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await Js(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Mv(
+    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await J((0,Mn.join)(f,mn),Ov(c)),await J((0,Mn.join)(f,hn),Ov(l)),await J(
+    (0,Mn.join)(f,we),p)}}}async function*Ov({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function JP(t){if(t===void 0)return{pieces:Wd(),
+    report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(t),{size:n}=await w.stat(t);if(await ZP(t,n))return{pieces:[
+    {path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await Js(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Av(
     r,n);if(o===0)return{pieces:Wd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(re.end),Buffer.alloc(Le)]),c=a?`all ${o} keys are readable.\
      ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,
-    l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+JP)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}async function ek(t,e){let n=new Pa(
-    Buffer.alloc(Le));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;throw r}}async function tk(t,e,n){
-    let r=[],s=[],o=!1,i=0;for(let a of e){let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,end:h}=a,y=(0,Mn.join)(t,d),S=n?l.slice(0,1):await nk(y,a),
+    l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+QP)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}async function ZP(t,e){let n=new Pa(
+    Buffer.alloc(Le));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;throw r}}async function ek(t,e,n){
+    let r=[],s=[],o=!1,i=0;for(let a of e){let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,end:h}=a,y=(0,Mn.join)(t,d),S=n?l.slice(0,1):await tk(y,a),
     b=o?[]:S.filter(E=>E.start<E.end);for(let E of b){let k=E.start>0&&l.includes(E);r.push(...k?[Pp]:[],{path:y,...E})}let A=Math.max(c,h+f),v=[{end:0},...b].map((E,k)=>({
     start:E.end,end:b[k]?.start??A})).filter(E=>E.start<E.end&&E.end-E.start!==yo.length);i+=v.reduce((E,k)=>E+k.end-k.start,0);for(let E of v)s.push(`${d}: MISSING\
     : the writes in bytes ${E.start} to ${E.end} of ${A}.`);p&&!u?s.push(`${d}: ALTERED: the checksum does not match, so at least one write is wrong.`):v.length===0&&
-    s.push(`${d}: intact.`),o||=n&&v.length>0}return{pieces:r,report:s,unreadableBytes:i}}async function nk(t,{readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.
-    entries()){let a=n&&await rk(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function rk(t,e){let n=new Hn(void 0);for(let r=e.start;r<
-    e.end;){let s=await Bn(t,{start:r,end:e.end},Ov);if(s===void 0)break;let o=s+Ov.length-1,{end:i,lastCommand:a,invalidAt:d=e.end}=await n.scan(t,{start:o,end:e.end},
-    !1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var sk=1.5,Os=100,ok=3e3;async function $e(t){let{known:e,memory:n,...r}=Ni(await ur(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+    s.push(`${d}: intact.`),o||=n&&v.length>0}return{pieces:r,report:s,unreadableBytes:i}}async function tk(t,{readable:e,hasGap:n,size:r}){let s=[];for(let[o,i]of e.
+    entries()){let a=n&&await nk(t,{start:i.end,end:e[o+1]?.start??r});s.push(i,...a?[a]:[])}return s}async function nk(t,e){let n=new Hn(void 0);for(let r=e.start;r<
+    e.end;){let s=await Bn(t,{start:r,end:e.end},Mv);if(s===void 0)break;let o=s+Mv.length-1,{end:i,lastCommand:a,invalidAt:d=e.end}=await n.scan(t,{start:o,end:e.end},
+    !1);if(i>o&&d===e.end)return{start:o,end:i};r=a}}var rk=1.5,Os=100,sk=3e3;async function $e(t){let{known:e,memory:n,...r}=Ni(await ur(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
-    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function kv(t,e){let n=await $e(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<ok;s+=Os)await(0,Pv.setTimeout)(Os),n=await $e(t);return n}async function Ta(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=ik(
-    t,e)??await ak(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Ia.join)(t.dataDir,"redis"),l=(await Qn(c)).map(async({name:p})=>({name:p,
+    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Pv(t,e){let n=await $e(t),r=({info:s})=>s?.linkUp&&
+    s.offset<e;for(let s=0;r(n)&&s<sk;s+=Os)await(0,xv.setTimeout)(Os),n=await $e(t);return n}async function Ta(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=ok(
+    t,e)??await ik(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Ia.join)(t.dataDir,"redis"),l=(await Qn(c)).map(async({name:p})=>({name:p,
     bytes:await Jr(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:Gs(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
-    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function ik({ordinal:t},{known:e,
+    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function ok({ordinal:t},{known:e,
     own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??tn(s,t,{run:o.run,info:r})??
-    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function ak(t,{
-    known:{epochRecord:e},own:n,info:r},s){let o=await Tv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await dk(t.dataDir,
+    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function ik(t,{
+    known:{epochRecord:e},own:n,info:r},s){let o=await Iv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await ak(t.dataDir,
     a),u={file:c,received:l,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,h=r&&!r.loading&&!r.hasStoppedAof&&
     !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,b=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
     c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Bt(t.dataDir)?.id,
-    forcedIn:e?.term.forcedIn,keys:h?r.keys:void 0,lastWrite:await ck(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[...b?["MISSIN\
-    G: the writes at the end of a file."]:[],...Iv(d)]}}async function dk(t,e){if(!Wr(t))return;let n=await Qe(e,""),r=n.increments.map(s=>s.hasGap?{...s,end:s.size}:
-    s);return Ro(t,{...n,increments:r})}function Iv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function Tv({dataDir:t,persistent:e,snapshots:n},{
-    stopsAtDamage:r}){let s=new Yn(t,e,n),o=Bt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await le(t):s.damagedSource();return a&&{data:i,source:a,plan:await Ul(
-    a,o,r)}}async function _a(t,e){let{dataDir:n}=t;if(e.copy!==void 0)return Ul(await Jp(n,e.copy),Bt(n)?.id,e.stopsAtDamage);let r=await Tv(t,e);if(!r)throw new Error(
-    "This server has no data files.");return r.plan}async function ck({format:t,path:e}){let n=t==="snapshot"?void 0:(await vt(e)).increments.at(-1);return(await(0,ka.stat)(
-    (0,Ia.join)(e,n??""))).mtime.toISOString()}async function _v(t,e){let n=await _a(t,e),r=await(0,ka.readFile)((0,Ia.join)(t.configDir,"redis.conf"),"utf8"),s=await pv(
-    t,r,n),{known:o,info:i,workload:a}=await $e(t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.
-    memory-sk*(a?.usedMemory??t.memory);return{command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Iv(n)}}var Da=require("node:fs"),Fv=require("node:path"),Vl=require("node:timers/promises");var Lv=require("node:timers/promises");var Na=require("node:crypto");function Ca(t,e){return(0,Na.createHmac)("sha256",e).update(t).digest("hex")}function Nv(t,e,n){return Ca(`switchover ${t} ${e}`,n)}
-    function Bl(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Na.timingSafeEqual)(n,r)}var lk=1e4;async function La(t,...e){let n=await Ye(t,e,lk);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${ke(n)}`)}
-    async function xs(t){return Au(String(await La(t,"INFO")))}var jG=64*1024;var HG=2**20;var Cv=100,uk=6e4;async function Dv(t){let e=await xs(t);await fa(()=>La(t,"BGSAVE"),{delayMs:Cv,timeoutMs:uk});let n=await xs(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await xs(
-    t))await(0,Lv.setTimeout)(Cv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var jv=3e4,Hl="another recovery is running on this server.";function Se(t){return new Error(`Nothing was done, because ${t}`)}async function $v(t,e,n){let r=await $e(
+    forcedIn:e?.term.forcedIn,keys:h?r.keys:void 0,lastWrite:i.repair?void 0:await dk(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
+    ...b?["MISSING: the writes at the end of a file."]:[],...kv(d)]}}async function ak(t,e){if(!Wr(t))return;let n=await Qe(e,""),r=n.increments.map(s=>s.hasGap?{...s,
+    end:s.size}:s);return Ro(t,{...n,increments:r})}function kv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function Iv({dataDir:t,persistent:e,
+    snapshots:n},{stopsAtDamage:r}){let s=new Yn(t,e,n),o=Bt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await le(t):s.damagedSource();return a&&{data:i,source:a,
+    plan:await Ul(a,o,r)}}async function _a(t,e){let{dataDir:n}=t;if(e.copy!==void 0)return Ul(await Jp(n,e.copy),Bt(n)?.id,e.stopsAtDamage);let r=await Iv(t,e);if(!r)
+    throw new Error("This server has no data files.");return r.plan}async function dk({format:t,path:e}){let n=t==="snapshot"?void 0:(await vt(e)).increments.at(-1);
+    return(await(0,ka.stat)((0,Ia.join)(e,n??""))).mtime.toISOString()}async function Tv(t,e){let n=await _a(t,e),r=await(0,ka.readFile)((0,Ia.join)(t.configDir,"re\
+    dis.conf"),"utf8"),s=await uv(t,r,n),{known:o,info:i,workload:a}=await $e(t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The serv\
+    er is loading its data.");let d=t.memory-rk*(a?.usedMemory??t.memory);return{command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:kv(
+    n)}}var Da=require("node:fs"),Dv=require("node:path"),Vl=require("node:timers/promises");var Cv=require("node:timers/promises");var Na=require("node:crypto");function Ca(t,e){return(0,Na.createHmac)("sha256",e).update(t).digest("hex")}function _v(t,e,n){return Ca(`switchover ${t} ${e}`,n)}
+    function Bl(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Na.timingSafeEqual)(n,r)}var ck=1e4;async function La(t,...e){let n=await Ye(t,e,ck);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${ke(n)}`)}
+    async function xs(t){return Au(String(await La(t,"INFO")))}var FG=64*1024;var BG=2**20;var Nv=100,lk=6e4;async function Lv(t){let e=await xs(t);await fa(()=>La(t,"BGSAVE"),{delayMs:Nv,timeoutMs:lk});let n=await xs(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await xs(
+    t))await(0,Cv.setTimeout)(Nv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var Fv=3e4,Hl="another recovery is running on this server.";function Se(t){return new Error(`Nothing was done, because ${t}`)}async function jv(t,e,n){let r=await $e(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Ta(t,r,n);if(d!==e)throw Se("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(fk(r)||o.server.state!=="waiting"))throw Se("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Hr(s,Ps(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await _a(t,n):void 0;return Uv(t,r,u,!c)}async function Wv(t,e){if(!t.persistent)
-    throw Se("a topology without persistence cannot keep its current data.");let n=await $e(t),r=await _a(t,e);if(t.snapshots&&n.info?.keys&&!await Dv(Ma(t,"redis",
-    "agent")))throw Se("the server could not save its current data. Free space on its volume.");return Uv(t,n,r,!1)}async function Uv(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,Da.existsSync)(Fe(s));if(i())throw Se(Hl);e.own?.server==="recovering"?await ql(t):await Hv(t,e);let a=Math.max(0,...Ps(e).map(({term:c})=>c.epoch));await(n?
-    pk(t,n,a):Mo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Sf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw Se(Hl);if(e.isWritable)return a;if(await Kv(t,({own:c})=>c?.hasOverride||!i()),!i())throw Se("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function pk(t,e,n){return uf(t.dataDir,async r=>{if(await e.write(r),Bv(await $e(t),n)!==void 0)throw Se("a master was elected i\
-    n the meantime. Run the command again.");if((0,Da.existsSync)(Fe(t.runDir)))throw Se(Hl)})}function Bv(t,e){return Ps(t).map(({term:r})=>r).find(r=>r.isWritable&&
-    r.epoch>e&&r.master!==void 0)?.master}function fk(t){return Ps(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Ps({own:t,peers:e}){return t?[t,...e.filter(
-    n=>wt(n,t.term.lineage))]:[]}async function Hv(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await XS(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
+    mand again.");if(i&&!a&&(pk(r)||o.server.state!=="waiting"))throw Se("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Hr(s,Ps(r).slice(
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await _a(t,n):void 0;return Wv(t,r,u,!c)}async function $v(t,e){if(!t.persistent)
+    throw Se("a topology without persistence cannot keep its current data.");let n=await $e(t),r=await _a(t,e);if(t.snapshots&&n.info?.keys&&!await Lv(Ma(t,"redis",
+    "agent")))throw Se("the server could not save its current data. Free space on its volume.");return Wv(t,n,r,!1)}async function Wv(t,e,n,r){let{runDir:s,dataDir:o}=t,
+    i=()=>(0,Da.existsSync)(Fe(s));if(i())throw Se(Hl);e.own?.server==="recovering"?await ql(t):await Bv(t,e);let a=Math.max(0,...Ps(e).map(({term:c})=>c.epoch));await(n?
+    uk(t,n,a):Mo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Sf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
+    void 0}))throw Se(Hl);if(e.isWritable)return a;if(await Yv(t,({own:c})=>c?.hasOverride||!i()),!i())throw Se("the data or the set of running pods has changed. Ru\
+    n the command again.");return a}function uk(t,e,n){return uf(t.dataDir,async r=>{if(await e.write(r),Uv(await $e(t),n)!==void 0)throw Se("a master was elected i\
+    n the meantime. Run the command again.");if((0,Da.existsSync)(Fe(t.runDir)))throw Se(Hl)})}function Uv(t,e){return Ps(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    r.epoch>e&&r.master!==void 0)?.master}function pk(t){return Ps(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Ps({own:t,peers:e}){return t?[t,...e.filter(
+    n=>wt(n,t.term.lineage))]:[]}async function Bv(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await KS(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw Se(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function Vv(t){(await $e(t)).incarnation?.phase==="receiving"&&q(Fe(t.runDir))}async function qv(t,e,n){let r=performance.now()+(n?0:jv);for(let s=!0;s;await(0,Vl.setTimeout)(
-    Os)){s=(0,Da.existsSync)(Fe(t.runDir))||performance.now()<r;let o=await $e(t),i=Bv(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
-    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function Gv(t,e){let n=await $e(t),{phase:r,attached:s,
+    umes.`)}async function Hv(t){(await $e(t)).incarnation?.phase==="receiving"&&q(Fe(t.runDir))}async function Vv(t,e,n){let r=performance.now()+(n?0:Fv);for(let s=!0;s;await(0,Vl.setTimeout)(
+    Os)){s=(0,Da.existsSync)(Fe(t.runDir))||performance.now()<r;let o=await $e(t),i=Uv(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function qv(t,e){let n=await $e(t),{phase:r,attached:s,
     load:o}=n.incarnation??{},i=Ps(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw Se("the topology is changing its head or its phas\
     e. Run the command again.");if(s)throw Se("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
     it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw Se(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await Hv(t,n),await Yv(t,({incarnation:a})=>a?.phase!=="receiving")}async function ql(t){let e=({own:n})=>n?.server!=="recovering";if(e(
-    await $e(t)))throw Se("this pod is not waiting for the other agents' reports.");await Yv(t,e)}async function Yv(t,e){let n=(0,Fv.join)(t.runDir,"promote");G(n,""),
+    o use the partial data.`)}await Bv(t,n),await Gv(t,({incarnation:a})=>a?.phase!=="receiving")}async function ql(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    await $e(t)))throw Se("this pod is not waiting for the other agents' reports.");await Gv(t,e)}async function Gv(t,e){let n=(0,Dv.join)(t.runDir,"promote");G(n,""),
 immutable: true
 ---
 apiVersion: v1
@@ -2172,38 +2173,38 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-agent-4b181660
+  name: cache-agent-c4241e39
 data:
   agent.cjs.part3: |
-    await Kv(t,e).finally(()=>q(n))}async function Kv(t,e){let n=performance.now()+jv;for(;!e(await $e(t));){if(performance.now()>n)throw Se("the agent has not acce\
-    pted the request. See its log.");await(0,Vl.setTimeout)(Os)}}async function zv(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ta(t,await kv(t,Number(
-    r??0)),s),"prepare-count":()=>_v(t,{...s,copy:r}),"end-count":()=>fv(t.dataDir),choose:()=>$v(t,`${r}`,s),restore:()=>Wv(t,{...s,copy:`${r}`}),withdraw:()=>Vv(t),
-    result:()=>qv(t,Number(r),e.includes("--chosen")),"end-import":()=>Gv(t,e.includes("--incomplete")),admit:()=>ql(t),delete:()=>mk(t,`${r}`)};if(!Object.hasOwn(o,
-    n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??{}}async function mk({dataDir:t},e){if(!(await Qn((0,Xv.join)(
-    t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Et(t,e)}var Jv=require("node:crypto"),Zv=require("node:path"),ew=require("node:timers/promises");async function tw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Jv.randomUUID)(),
-    o=(0,Zv.join)(t.runDir,js);if(!$s(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,ew.setTimeout)(250);let d=(await ur(t).then(Ni,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    await Yv(t,e).finally(()=>q(n))}async function Yv(t,e){let n=performance.now()+Fv;for(;!e(await $e(t));){if(performance.now()>n)throw Se("the agent has not acce\
+    pted the request. See its log.");await(0,Vl.setTimeout)(Os)}}async function Xv(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ta(t,await Pv(t,Number(
+    r??0)),s),"prepare-count":()=>Tv(t,{...s,copy:r}),"end-count":()=>pv(t.dataDir),choose:()=>jv(t,`${r}`,s),restore:()=>$v(t,{...s,copy:`${r}`}),withdraw:()=>Hv(t),
+    result:()=>Vv(t,Number(r),e.includes("--chosen")),"end-import":()=>qv(t,e.includes("--incomplete")),admit:()=>ql(t),delete:()=>fk(t,`${r}`)};if(!Object.hasOwn(o,
+    n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??{}}async function fk({dataDir:t},e){if(!(await Qn((0,Kv.join)(
+    t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Et(t,e)}var Qv=require("node:crypto"),Jv=require("node:path"),Zv=require("node:timers/promises");async function ew(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Qv.randomUUID)(),
+    o=(0,Jv.join)(t.runDir,js);if(!$s(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Zv.setTimeout)(250);let d=(await ur(t).then(Ni,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&N(o)?.includes(s))return q(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
     esult within ${4e4/1e3} s. It may have been restarted.`)}var Fa=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function nw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...su(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Gs(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Gl=require("node:timers/promises");function rw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var yk=32,gk=rw("agent",process.stderr);function Oe(t){gk({event:t.name,...t.fields,message:ap(t)})}var ja=class{constructor(e,n=Oe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    e}};function tw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...su(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Gs(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Gl=require("node:timers/promises");function nw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var hk=32,yk=nw("agent",process.stderr);function Oe(t){yk({event:t.name,...t.fields,message:ap(t)})}var ja=class{constructor(e,n=Oe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
-    ea)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>yk&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var sw=500;async function ow(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Yl(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function Yl(t,e,n,r){
+    ea)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>hk&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var rw=500;async function sw(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Yl(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function Yl(t,e,n,r){
     if(e===void 0)return nt.none();for(;;){let s=qe(e),o=nt.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",Du):r.set("agent",`password: ${s.fault}`,
-    "error"),await(0,Gl.setTimeout)(sw)}}async function iw(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=nr(n.dir,er(t,n));if(o)
+    "error"),await(0,Gl.setTimeout)(rw)}}async function ow(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=nr(n.dir,er(t,n));if(o)
     return t.exporter!==void 0&&Pt(t)&&!Ch(o,s)&&Oe(W(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new ci({tls:n,runDir:r,
-    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Gl.setTimeout)(sw)}}var hw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function We(t,e,n){return{...$(t,e,n),type:"counter"}}function Kl(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${Sk(a)} ${d}`)]).join(`
+    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Gl.setTimeout)(rw)}}var mw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function We(t,e,n){return{...$(t,e,n),type:"counter"}}function Kl(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${gk(a)} ${d}`)]).join(`
     `)}
-    `}function Kt(t){return t?1:0}function Sk(t){let e=Object.entries(t).map(([n,r])=>`${n}="${vk(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function vk(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function aw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-pe);return Kl("redis_sentinel_agent_",[cw(),lw(o),...o.workload?
-    bk(o.workload):[],...e.plan.hasServer?Rk(t):[],...wk(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
+    `}function Kt(t){return t?1:0}function gk(t){let e=Object.entries(t).map(([n,r])=>`${n}="${Sk(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function Sk(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function iw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-pe);return Kl("redis_sentinel_agent_",[dw(),cw(o),...o.workload?
+    wk(o.workload):[],...e.plan.hasServer?bk(t):[],...vk(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),$("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...uw(Ak(t)),$("last_switchover_seconds","How long writes were\
+    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...lw(Ek(t)),$("last_switchover_seconds","How long writes were\
      paused in the last switchover.",$a(n.switchover.lastMs)),We("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),$("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
     lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",$a(n.failover.
@@ -2211,158 +2212,158 @@ data:
     d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),We(
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),$("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),$("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function dw(t,e,n){return Kl("redis_sentinel_agent_",[cw(),lw(t),...uw([...e].map(pw(n)))])}function cw(){return $("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function wk(t){return[$("phase","1 for the topology's current phase (such as ac\
+    memoryUsage.rss())])}function aw(t,e,n){return Kl("redis_sentinel_agent_",[dw(),cw(t),...lw([...e].map(uw(n)))])}function dw(){return $("build_info","Always 1. \
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function vk(t){return[$("phase","1 for the topology's current phase (such as ac\
     tive), otherwise 0. Read from this pod's volume.",Lo.map(e=>[{phase:e},Kt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Kt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function lw(t){let e=new Map(vn(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",fc.map(n=>[{type:n,reason:e.get(n)??""},Kt(e.has(n))]))}function bk({usedMemory:t,
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function cw(t){let e=new Map(vn(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
+    ion in the type label is true for this pod. If so, the reason label names the cause.",fc.map(n=>[{type:n,reason:e.get(n)??""},Kt(e.has(n))]))}function wk({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[$("server_memory_used_bytes","Memory that counts towards maxmemory.",t),$("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),$("server_clients","Number of connections that count towards maxclients.",n),We("server_commands_total","Number of commands that the serv\
     er has executed.",r.commands),We("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),We("server_cpu_seconds_total","CPU time of th\
     e server's main thread.",r.cpuSeconds),We("server_errors_total","Number of error replies.",r.errors),We("server_evicted_keys_total","Number of keys evicted beca\
     use of maxmemory.",r.evictedKeys),We("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",Go.map(s=>[{limit:s},r[s]]))]}function Rk({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=I(C(t),s-pe);
+    exceeded.",Go.map(s=>[{limit:s},r[s]]))]}function bk({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=I(C(t),s-pe);
     return[$("server_up","Whether the server of this pod replies.",Kt(d!==void 0)),$("server_role","1 if this pod's server has the role in the role label, otherwise\
      0.",[[{role:"master"},Kt(d?.role==="master")],[{role:"replica"},Kt(d?.role==="replica")]]),$("server_master_since_timestamp_seconds","Unix time at which this a\
     gent first observed the server of this pod as master.",$a(n.masterSince)),$("server_link_up","Whether the replica is connected to its master.",Kt(d?.role==="rep\
-    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...Ek(e.lag,d),We("server_unresponsive_total","Number of times that\
+    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...Rk(e.lag,d),We("server_unresponsive_total","Number of times that\
      the server was unresponsive for at least half a second.",n.silences),$("server_longest_unresponsive_seconds","The longest period for which the server was unres\
     ponsive.",n.longestSilenceMs/1e3),$("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",$a(i)),
     $("server_memory_limit_bytes","Memory limit of the server container.",a?.limit),$("volume_size_bytes","Size of the data volume.",o?.size),$("volume_available_by\
-    tes","Free space on the data volume.",o?.available)]}function Ek(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
+    tes","Free space on the data volume.",o?.available)]}function Rk(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[$("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),$("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),$("replica_behind_bytes","Bytes of the replication\
-     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function uw(t){return[$("waiting","1 for each component of this pod that \
+     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function lw(t){return[$("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),$("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function Ak({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(pw(n))}function pw(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function $a(t){return t===void 0?void 0:t/1e3}function fw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return Mk(t,e);if(t==="sentinel")return xn(Pk(e,r));let o=xn(xk(e,r));
-    if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?kk(e,n,r):Ik(e,n,r)}function Mk(t,e){let{plan:n,servers:r}=e;
-    if(t==="sentinel"||t==="replica"&&Ok(e))return;if(t!=="redis")return ba;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:xn(`the server does n\
-    ot reply (${s})`)}function Ok(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
-    !1:!n.loading&&(Ep(n)||ct(t))}function xk({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
+    t reset it.",t)]}function Ek({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(uw(n))}function uw(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function $a(t){return t===void 0?void 0:t/1e3}function pw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return Ak(t,e);if(t==="sentinel")return xn(xk(e,r));let o=xn(Ok(e,r));
+    if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?Pk(e,n,r):kk(e,n,r)}function Ak(t,e){let{plan:n,servers:r}=e;
+    if(t==="sentinel"||t==="replica"&&Mk(e))return;if(t!=="redis")return ba;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:xn(`the server does n\
+    ot reply (${s})`)}function Mk(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
+    !1:!n.loading&&(Ep(n)||ct(t))}function Ok({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
     "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>pe)return`the server has not replied for ${Math.round((n-o)/
     1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving \
-    a full sync":void 0:`the replica has no link to its master ${s.master}`}function Pk({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
+    a full sync":void 0:`the replica has no link to its master ${s.master}`}function xk({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
     s pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>pe?`the Sentinel has no\
-    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function kk(t,e,n){let{plan:r}=t;if(t.servers.get(r.
+    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function Pk(t,e,n){let{plan:r}=t;if(t.servers.get(r.
     me)?.info?.role!=="master")return On("the server is a replica");if(e.saved.fenced)return On("the master is isolated, and its writes are paused");if(fs(e.switchover))
     return On("a switchover is in progress");if(e.member.isDeposed)return On("another master is being elected");let s=D(t,n-pe),o=P(r.sentinels.length);if(s.answered<
     o)return xn(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return xn("the Sentinels report two masters");
     if(s.master!==r.me)return On(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return xn(`only ${s.votes} of ${r.sentinels.length} Sentinels report\
-     this server as master`)}function Ik(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return On("the server is the master");if(e.member.report?.
+     this server as master`)}function kk(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return On("the server is the master");if(e.member.report?.
     replication?.lagging.includes(r.ordinal))return On("the lag exceeds maxLag");let o=D(t,n-pe).master;return o===s.master?void 0:xn(`the replica replicates from ${s.
-    master}, but the Sentinels report ${o} as master`)}function On(t){return{reason:t,certain:!0}}function xn(t){return t===void 0?void 0:{reason:t,certain:!1}}var Tk=3e4,_k={reason:"the pod does not accept clients yet",certain:!1};function yw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
-    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>Tk?`no decision for ${Math.round(l/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=fw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
-    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?_k:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,hw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
-    if(!c)return dw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:h}=c,y={...mw(c,r),unmet:l};return aw({observed:u,memory:p,decision:f,
+    master}, but the Sentinels report ${o} as master`)}function On(t){return{reason:t,certain:!0}}function xn(t){return t===void 0?void 0:{reason:t,certain:!1}}var Ik=3e4,Tk={reason:"the pod does not accept clients yet",certain:!1};function hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>Ik?`no decision for ${Math.round(l/1e3)} s`:
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=pw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
+    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?Tk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,mw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
+    if(!c)return aw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:h}=c,y={...fw(c,r),unmet:l};return iw({observed:u,memory:p,decision:f,
     counters:h,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:_i,conditions:vn({unmet:l}),
     waiting:e.all()};let{observed:p,memory:f,decision:h}=c,{why:y,needs:S,waiting:b}=h??{},A=c.tasks.passwordRotations.map(E=>E.status.text).join("; ")||"no passwor\
-    d",v={...mw(c,r),unmet:l};return{version:_i,conditions:vn(v),isTestingSentinel:u,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
+    d",v={...fw(c,r),unmet:l};return{version:_i,conditions:vn(v),isTestingSentinel:u,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:k})=>({ordinal:E,lagMs:Math.round(k)})),isSwitchingOver:f.
     switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:vs(f),why:{...Object.fromEntries(
     y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&
     {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),
-    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Nk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function mw(t,e){
-    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?Nk:void 0),{minReplicas:u}=n.
-    plan;return{master:i?.role==="master"?{replicasInSync:Lk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Ck(n,r):void 0,
+    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var _k={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function fw(t,e){
+    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?_k:void 0),{minReplicas:u}=n.
+    plan;return{master:i?.role==="master"?{replicasInSync:Ck(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Nk(n,r):void 0,
     workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
     ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
     fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
-    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Ck(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
-    ({isLagging:r})=>r),limitMs:cs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:wy(t,e),failoverObstacle:Hc(t,e)}}function Lk({plan:t},{replicas:e}){return e.
-    filter(({online:n,lagMs:r})=>n&&r<=cs(t)).length}function gw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Dk=200,Fk=tr+100;function Sw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>Wk(d,n.incarnation(),r),i=({request:d})=>Hk(d,n.switchover()),a=()=>({
+    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Nk(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
+    ({isLagging:r})=>r),limitMs:cs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:wy(t,e),failoverObstacle:Hc(t,e)}}function Ck({plan:t},{replicas:e}){return e.
+    filter(({online:n,lagMs:r})=>n&&r<=cs(t)).length}function yw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Lk=200,Dk=tr+100;function gw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>$k(d,n.incarnation(),r),i=({request:d})=>Bk(d,n.switchover()),a=()=>({
     status:200,body:jh(n.status()),contentType:"application/json"});return Bf({port:t,host:Dt(e),certificate:s,signedPost:{[Ut]:o,[zy]:i},get:{[Ut]:o,"/livez":()=>jo(
-    n.livez()),"/startedz":()=>jo(n.startedz()),"/readyz":d=>jk(d,n),"/metrics":()=>n.refresh(Dk).then(()=>Hf(n.metrics())),"/status":({query:d})=>d.has("refresh")?
-    n.refresh(Fk).then(a):a()}})}function jk({query:t},e){let n=Pl.find(r=>r===t.get("of"));return n?jo(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Pl.
-    join(", ")}, got '${t.get("of")??""}'`}}var $k=2e3;async function Wk({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
-    pected its volume yet."};if(t.method==="POST")return Uk(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,$k,t.socket),
-    $o(s.status)}async function Uk(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>qr)return{status:413,body:`The request body must not exceed ${qr}\
-     bytes.`};try{let{text:r,value:s}=await Kr(t);if(!Bk(r,String(t.headers[Co]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
+    n.livez()),"/startedz":()=>jo(n.startedz()),"/readyz":d=>Fk(d,n),"/metrics":()=>n.refresh(Lk).then(()=>Hf(n.metrics())),"/status":({query:d})=>d.has("refresh")?
+    n.refresh(Dk).then(a):a()}})}function Fk({query:t},e){let n=Pl.find(r=>r===t.get("of"));return n?jo(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Pl.
+    join(", ")}, got '${t.get("of")??""}'`}}var jk=2e3;async function $k({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
+    pected its volume yet."};if(t.method==="POST")return Wk(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,jk,t.socket),
+    $o(s.status)}async function Wk(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>qr)return{status:413,body:`The request body must not exceed ${qr}\
+     bytes.`};try{let{text:r,value:s}=await Kr(t);if(!Uk(r,String(t.headers[Co]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
      topology's password."};let o=Qf(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...$o(i),status:409}:{...$o(i),status:i.phase==="promoting"?
-    202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function Bk(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==void 0);return(s.
-    length===0?[""]:s.flatMap(i=>[i,He(i,"replication")])).some(i=>Bl(e,Ca(t,i)))}async function Hk(t,e){if(!e)return{status:503,body:"The agent is starting."};try{
-    let{text:n,value:r}=await Kr(t);return Vk(n,String(t.headers[Co]),e)?$s(e.settings.runDir,Za(r))?{status:202,body:"The result will appear in /status."}:{status:409,
+    202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function Uk(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==void 0);return(s.
+    length===0?[""]:s.flatMap(i=>[i,He(i,"replication")])).some(i=>Bl(e,Ca(t,i)))}async function Bk(t,e){if(!e)return{status:503,body:"The agent is starting."};try{
+    let{text:n,value:r}=await Kr(t);return Hk(n,String(t.headers[Co]),e)?$s(e.settings.runDir,Za(r))?{status:202,body:"The result will appear in /status."}:{status:409,
     body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check the Job's password. With ACL users, deploy the drill w\
-    ith the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function Vk(t,e,{settings:n,passwords:r,userPasswords:s}){let{
-    used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[rt(o),rt(i),...d].some(l=>Bl(e,Nv(n.topology,t,l)))}var Wa=class{checks=new Set;get size(){
-    return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=gw(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await yd(n,s),this.checks.delete(i)}recheck(){
-    for(let e of this.checks)e()}};var Ow=require("node:fs"),Is=require("node:path"),qa=require("node:timers/promises");var qk=50,vw=2e3,Gk=5e3;async function ww(t,e,n){let r=async()=>{let h=await t(["SENTINEL","SENTINELS",e]);return(h.kind==="reply"&&K(h.reply)?h.reply.map(Ee):[]).
+    ith the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function Hk(t,e,{settings:n,passwords:r,userPasswords:s}){let{
+    used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[rt(o),rt(i),...d].some(l=>Bl(e,_v(n.topology,t,l)))}var Wa=class{checks=new Set;get size(){
+    return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=yw(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await yd(n,s),this.checks.delete(i)}recheck(){
+    for(let e of this.checks)e()}};var Mw=require("node:fs"),Is=require("node:path"),qa=require("node:timers/promises");var Vk=50,Sw=2e3,qk=5e3;async function vw(t,e,n){let r=async()=>{let h=await t(["SENTINEL","SENTINELS",e]);return(h.kind==="reply"&&K(h.reply)?h.reply.map(Ee):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
     ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((h,y)=>y.ageMs-h.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=at(
     s.reply).master,c=async()=>(await r()).find(({sender:h})=>h===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
     UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||u<qk))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ua=class{isIgnored=!1;behind;get isPending(){
-    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<vw?T(n.get(e.nearest),r-
-    vw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=Gk}};var Ue=require("node:fs/promises"),Xl=require("node:path");var Yk=["EACCES","EPERM"],Kk=["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"];async function bw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=Ue.constants;for(let o of[...t,
-    ...e]){let i=await ks((0,Ue.access)(o,t.includes(o)?n|r|s:n)),a=Yk.includes(i)?await(0,Ue.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}\
-    :${process.getgid?.()}`;return{path:o,owner:`${a.uid}:${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Rw(t){let[e,n]=[(0,Xl.join)(t,".link-sourc\
+    ssages (${p.message})`};if(!(p.kind!=="reply"||u<Vk))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ua=class{isIgnored=!1;behind;get isPending(){
+    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Sw?T(n.get(e.nearest),r-
+    Sw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
+    since>=qk}};var Ue=require("node:fs/promises"),Xl=require("node:path");var Gk=["EACCES","EPERM"],Yk=["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"];async function ww(t,e){let{R_OK:n,W_OK:r,X_OK:s}=Ue.constants;for(let o of[...t,
+    ...e]){let i=await ks((0,Ue.access)(o,t.includes(o)?n|r|s:n)),a=Gk.includes(i)?await(0,Ue.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}\
+    :${process.getgid?.()}`;return{path:o,owner:`${a.uid}:${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function bw(t){let[e,n]=[(0,Xl.join)(t,".link-sourc\
     e"),(0,Xl.join)(t,".link-target")],r=()=>Promise.allSettled([e,n].map(i=>(0,Ue.rm)(i,{force:!0})));await r();let o=await ks((0,Ue.writeFile)(e,"",{mode:St}))===
-    void 0?await ks((0,Ue.link)(e,n)):void 0;return await r(),Kk.includes(o)?o:void 0}function ks(t){return t.then(()=>{},e=>e.code??e.message)}var Va=require("node:fs/promises"),Ew=require("node:path"),Ba=require("node:timers/promises");var Xk=5e3,zk=2.5,Qk=10,Jk=250,Zk=/^(owner|claim) (\S+\/\S+)\n$/,Ha=class{constructor(e,n,r=Xk){this.pod=n;this.pollMs=r;this.path=(0,Ew.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
-    let{conflict:e}=this;return e&&performance.now()-e.at<Qk*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
-    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Ba.setTimeout)(zk*this.pollMs);let r=await this.
+    void 0?await ks((0,Ue.link)(e,n)):void 0;return await r(),Yk.includes(o)?o:void 0}function ks(t){return t.then(()=>{},e=>e.code??e.message)}var Va=require("node:fs/promises"),Rw=require("node:path"),Ba=require("node:timers/promises");var Kk=5e3,Xk=2.5,zk=10,Qk=250,Jk=/^(owner|claim) (\S+\/\S+)\n$/,Ha=class{constructor(e,n,r=Kk){this.pod=n;this.pollMs=r;this.path=(0,Rw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    let{conflict:e}=this;return e&&performance.now()-e.at<zk*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
+    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Ba.setTimeout)(Xk*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
-    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Ba.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=Zk.
+    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Ba.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=Jk.
     exec(await(0,Va.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,Ba.setTimeout)(Jk).then(()=>this.read())}write(e,n="w"){return ks((0,Va.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var Aw=1e3,zl=3,eI=200,tI=5e3,nI=["epoch","incarnation.json"],Ga=class{constructor(e){this.settings=e;this.owner=new Ha(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new Ua;found={};owner;isSentinelTested=!1;get unmet(){
+    (0,Ba.setTimeout)(Qk).then(()=>this.read())}write(e,n="w"){return ks((0,Va.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var Ew=1e3,zl=3,Zk=200,eI=5e3,tI=["epoch","incarnation.json"],Ga=class{constructor(e){this.settings=e;this.owner=new Ha(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new Ua;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
     dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Is.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Mw(u)}`,"error"),await(0,qa.setTimeout)(Aw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,Is.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Is.join)(n,"redis",ce)];for(;;){let u=await bw(d,nI.map(a));if(!u)break;await o(
+    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Aw(u)}`,"error"),await(0,qa.setTimeout)(Ew)},i=this.parts.some(u=>this.
+    hasRunFile(`${u}.running`)),a=u=>(0,Is.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Is.join)(n,"redis",ce)];for(;;){let u=await ww(d,tI.map(a));if(!u)break;await o(
     {access:u})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.owner.claim(c);for(;l!==void 0;)await o(
     {otherOwner:l});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Re(Ar(e,n.nearest)),[i,a]=[0,
-    0];for(;i<zl;){let d=this.hasRunFile("sentinel.running")?await ww(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
-    isAccepted===!1&&a===zl&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=zl?await(0,qa.setTimeout)(tI):await(0,qa.setTimeout)(this.hasRunFile(
-    "sentinel.running")?eI:Aw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Rw(this.settings.dataDir);e!==
-    void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Oe(W(Mw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.settings;return[...e?[
-    "redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Ow.existsSync)((0,Is.join)(this.settings.runDir,e))}};function Mw(t){return vn({unmet:t})[0]?.message.replace(
-    /\.$/,"")??""}var Ts=require("node:net");var rI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},sI=22,oI=3e5,iI=4,aI=511,Ya=class{constructor(e){this.props=e;this.limits=
-    {...rI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/iI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    0];for(;i<zl;){let d=this.hasRunFile("sentinel.running")?await vw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
+    isAccepted===!1&&a===zl&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=zl?await(0,qa.setTimeout)(eI):await(0,qa.setTimeout)(this.hasRunFile(
+    "sentinel.running")?Zk:Ew)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await bw(this.settings.dataDir);e!==
+    void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Oe(W(Aw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.settings;return[...e?[
+    "redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Mw.existsSync)((0,Is.join)(this.settings.runDir,e))}};function Aw(t){return vn({unmet:t})[0]?.message.replace(
+    /\.$/,"")??""}var Ts=require("node:net");var nI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},rI=22,sI=3e5,oI=4,iI=511,Ya=class{constructor(e){this.props=e;this.limits=
+    {...nI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/oI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Ts.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:oI},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Ts.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:sI},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:aI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:iI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
     props,r=new Ql(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
-    close(),await this.tryToOpen())}engineListens(){return this.probing??=dI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function dI({host:t,
+    close(),await this.tryToOpen())}engineListens(){return this.probing??=aI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function aI({host:t,
     plain:e}){return new Promise(n=>{let r=(0,Ts.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
     !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var Ql=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===sI?s:r,a=(0,Ts.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===rI?s:r,a=(0,Ts.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
-    destroySoon()})}};var cI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",Ze;async function lI(t){
-    let e=mu(process.env);if(t.length===0)return uI(e);if(t[0]==="connect"){let n=await KS(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return _s(()=>tw(e,t.slice(1)));if(t[0]==="recover")return _s(()=>zv(e,t.slice(1)));if(t[0]==="cli-login")return _s(
-    async()=>ev(e,t.slice(1)));if(t[0]==="test-password")return _s(()=>zS(e,(0,xw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return _s(()=>dv(e,Number(t[1])||0));
-    if(t.join(" ")!=="status")throw new Error(`${cI}, got '${t.join(" ")}'`);process.stdout.write(await ur(e))}async function _s(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function uI(t){$m(t,Oe);let e=new Fa,n=new ja(()=>e.realNow()),r=new Wa,s={hasNames:!1},o=[],i=t.hasServer&&t.
-    persistent?new zo(t.dataDir):void 0,a=new Ga(t),d=yw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
-    tlsStore?.secureContext;await Sw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ra(()=>VS(d.readyz));t.hasServer&&await l.serve(
+    destroySoon()})}};var dI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",Ze;async function cI(t){
+    let e=mu(process.env);if(t.length===0)return lI(e);if(t[0]==="connect"){let n=await YS(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return _s(()=>ew(e,t.slice(1)));if(t[0]==="recover")return _s(()=>Xv(e,t.slice(1)));if(t[0]==="cli-login")return _s(
+    async()=>ZS(e,t.slice(1)));if(t[0]==="test-password")return _s(()=>XS(e,(0,Ow.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return _s(()=>av(e,Number(t[1])||0));
+    if(t.join(" ")!=="status")throw new Error(`${dI}, got '${t.join(" ")}'`);process.stdout.write(await ur(e))}async function _s(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    console.error(e.message),process.exitCode=1}}async function lI(t){$m(t,Oe);let e=new Fa,n=new ja(()=>e.realNow()),r=new Wa,s={hasNames:!1},o=[],i=t.hasServer&&t.
+    persistent?new zo(t.dataDir):void 0,a=new Ga(t),d=hw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
+    tlsStore?.secureContext;await gw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ra(()=>HS(d.readyz));t.hasServer&&await l.serve(
     t.rolePort,t.bind);let u=()=>ph({settings:t,waiting:mr=>n.set("agent",mr)}),p=t.tls&&await u();p&&hh(t,p),s.hasNames=!0;let f=await Yl(t,t.passwordFile,"passwor\
-    ds",n),h=await ow(t,f,n),y=await iw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let b=Lm(t,S),A=nw(t,b),v=bS(t,S,b,Ei(t.runDir)),E=QS(t,y,S),{usersDir:k,
+    ds",n),h=await sw(t,f,n),y=await ow(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let b=Lm(t,S),A=tw(t,b),v=wS(t,S,b,Ei(t.runDir)),E=zS(t,y,S),{usersDir:k,
     passwordsDir:X}=t,x=k===void 0?void 0:new lr(X,k,st(t)),yt=new Ks(t,f,x);await Kf(t.dataDir,Oe),Ze=new wa({settings:t,plan:A,passwords:f,sentinelPasswords:h,tlsStore:y,
     endpointOf:E,memberNames:v,accounts:yt,userPasswords:x,clock:e,log:Oe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),l.update(),Ze&&a.announcements.review(Ze.observed,
     Ze.memory.announcement)}),Oe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await Ze.
-    start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...pI(t,Ze));for(let mr of o)mr.start();let Pn=await vh({settings:t},S);Oe(g("addresses-changed",{names:Object.
-    keys(Pn).join(","),to:Object.values(Pn).join(",")})),process.exit(0)}function pI(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
+    start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...uI(t,Ze));for(let mr of o)mr.start();let Pn=await vh({settings:t},S);Oe(g("addresses-changed",{names:Object.
+    keys(Pn).join(","),to:Object.values(Pn).join(",")})),process.exit(0)}function uI(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
     d={bind:n,staleMs:a,log:Oe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Ea(t,l);return p?[new Ya({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};
-    return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Pw(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
+    return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function xw(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);Oe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Ze?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",Pw);process.on("unhandledRejection",Pw);lI(process.argv.slice(2)).catch(t=>{Oe(W(t.message)),process.exit(1)});
+    ption",xw);process.on("unhandledRejection",xw);cI(process.argv.slice(2)).catch(t=>{Oe(W(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1

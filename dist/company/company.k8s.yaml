@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-1d0733f1
-      ConfigMap/company-agent-84bba4ac
-      ConfigMap/company-agent-4b181660
+      ConfigMap/company-agent-afc6613d
+      ConfigMap/company-agent-99b45682
+      ConfigMap/company-agent-c4241e39
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-7c42efe0
       ConfigMap/company-verify-8eda5fb2
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-1edcf803
+      Job.batch/company-verify-9ec18732
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-1d0733f1
+                  name: company-agent-afc6613d
               - configMap:
-                  name: company-agent-84bba4ac
+                  name: company-agent-99b45682
               - configMap:
-                  name: company-agent-4b181660
+                  name: company-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-1edcf803
+  name: company-verify-9ec18732
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-03d32b74
+        redis-sentinel.cdk8s.io/verifies: company-114b4624
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

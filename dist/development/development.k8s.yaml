@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-1d0733f1
-      ConfigMap/development-agent-84bba4ac
-      ConfigMap/development-agent-4b181660
+      ConfigMap/development-agent-afc6613d
+      ConfigMap/development-agent-99b45682
+      ConfigMap/development-agent-c4241e39
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-7c42efe0
       ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-b73c77ae
+      Job.batch/development-verify-8f7130ad
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-1d0733f1
+                  name: development-agent-afc6613d
               - configMap:
-                  name: development-agent-84bba4ac
+                  name: development-agent-99b45682
               - configMap:
-                  name: development-agent-4b181660
+                  name: development-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-b73c77ae
+  name: development-verify-8f7130ad
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-e89fc37f
+        redis-sentinel.cdk8s.io/verifies: development-7610601f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

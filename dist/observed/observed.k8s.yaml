@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-1d0733f1
-      ConfigMap/observed-agent-84bba4ac
-      ConfigMap/observed-agent-4b181660
+      ConfigMap/observed-agent-afc6613d
+      ConfigMap/observed-agent-99b45682
+      ConfigMap/observed-agent-c4241e39
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-7c42efe0
       ConfigMap/observed-verify-8eda5fb2
-      Job.batch/observed-verify-d2c1c192
+      Job.batch/observed-verify-2044d978
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-1d0733f1
+                  name: observed-agent-afc6613d
               - configMap:
-                  name: observed-agent-84bba4ac
+                  name: observed-agent-99b45682
               - configMap:
-                  name: observed-agent-4b181660
+                  name: observed-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-d2c1c192
+  name: observed-verify-2044d978
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-ed402952 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-fa35e515 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-1d0733f1
-      ConfigMap/production-agent-84bba4ac
-      ConfigMap/production-agent-4b181660
+      ConfigMap/production-agent-afc6613d
+      ConfigMap/production-agent-99b45682
+      ConfigMap/production-agent-c4241e39
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-7c42efe0
       ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-8ea1a22b
+      Job.batch/production-verify-48befcb8
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-1d0733f1
+                  name: production-agent-afc6613d
               - configMap:
-                  name: production-agent-84bba4ac
+                  name: production-agent-99b45682
               - configMap:
-                  name: production-agent-4b181660
+                  name: production-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-8ea1a22b
+  name: production-verify-48befcb8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-2563d699
+        redis-sentinel.cdk8s.io/verifies: production-931acc44
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-1d0733f1
-      ConfigMap/quickstart-agent-84bba4ac
-      ConfigMap/quickstart-agent-4b181660
+      ConfigMap/quickstart-agent-afc6613d
+      ConfigMap/quickstart-agent-99b45682
+      ConfigMap/quickstart-agent-c4241e39
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-7c42efe0
       ConfigMap/quickstart-verify-8eda5fb2
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-b28669a8
+      Job.batch/quickstart-verify-5c2a16d8
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-1d0733f1
+                  name: quickstart-agent-afc6613d
               - configMap:
-                  name: quickstart-agent-84bba4ac
+                  name: quickstart-agent-99b45682
               - configMap:
-                  name: quickstart-agent-4b181660
+                  name: quickstart-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-b28669a8
+  name: quickstart-verify-5c2a16d8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-6805514d
+        redis-sentinel.cdk8s.io/verifies: quickstart-f1046a2f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

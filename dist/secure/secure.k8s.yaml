@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-1d0733f1
-      ConfigMap/secure-agent-84bba4ac
-      ConfigMap/secure-agent-4b181660
+      ConfigMap/secure-agent-afc6613d
+      ConfigMap/secure-agent-99b45682
+      ConfigMap/secure-agent-c4241e39
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-7c42efe0
       ConfigMap/secure-verify-8eda5fb2
-      Job.batch/secure-verify-f43c7745
+      Job.batch/secure-verify-9697629c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-1d0733f1
+                  name: secure-agent-afc6613d
               - configMap:
-                  name: secure-agent-84bba4ac
+                  name: secure-agent-99b45682
               - configMap:
-                  name: secure-agent-4b181660
+                  name: secure-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-f43c7745
+  name: secure-verify-9697629c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-db6033d1
+        redis-sentinel.cdk8s.io/verifies: secure-3d2ced2c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

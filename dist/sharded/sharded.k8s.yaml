@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-1d0733f1
-      ConfigMap/shard-a-agent-84bba4ac
-      ConfigMap/shard-a-agent-4b181660
+      ConfigMap/shard-a-agent-afc6613d
+      ConfigMap/shard-a-agent-99b45682
+      ConfigMap/shard-a-agent-c4241e39
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-1d0733f1
+                  name: shard-a-agent-afc6613d
               - configMap:
-                  name: shard-a-agent-84bba4ac
+                  name: shard-a-agent-99b45682
               - configMap:
-                  name: shard-a-agent-4b181660
+                  name: shard-a-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-1d0733f1
-      ConfigMap/shard-b-agent-84bba4ac
-      ConfigMap/shard-b-agent-4b181660
+      ConfigMap/shard-b-agent-afc6613d
+      ConfigMap/shard-b-agent-99b45682
+      ConfigMap/shard-b-agent-c4241e39
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-1d0733f1
+                  name: shard-b-agent-afc6613d
               - configMap:
-                  name: shard-b-agent-84bba4ac
+                  name: shard-b-agent-99b45682
               - configMap:
-                  name: shard-b-agent-4b181660
+                  name: shard-b-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-1d0733f1
-      ConfigMap/shard-c-agent-84bba4ac
-      ConfigMap/shard-c-agent-4b181660
+      ConfigMap/shard-c-agent-afc6613d
+      ConfigMap/shard-c-agent-99b45682
+      ConfigMap/shard-c-agent-c4241e39
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-1d0733f1
+                  name: shard-c-agent-afc6613d
               - configMap:
-                  name: shard-c-agent-84bba4ac
+                  name: shard-c-agent-99b45682
               - configMap:
-                  name: shard-c-agent-4b181660
+                  name: shard-c-agent-c4241e39
         - name: auth
           secret:
             defaultMode: 288

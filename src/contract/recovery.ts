@@ -53,7 +53,10 @@ export interface CopySummary {
   readonly idleFrom?: number;
   /** The number of keys. Undefined until a server has loaded the data. */
   readonly keys?: number;
-  /** The time of the last change to the files, as an ISO 8601 timestamp in UTC. */
+  /**
+   * The time of the last change to the files, as an ISO 8601 timestamp in UTC. Undefined if they have lost their end,
+   * because their repair is then the last change.
+   */
   readonly lastWrite?: string;
   /** `end` if only the end of a file was lost. `inside` if the readable parts must be salvaged. */
   readonly damage?: 'end' | 'inside';

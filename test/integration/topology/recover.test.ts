@@ -168,6 +168,8 @@ it('recommends the only copy with keys if all files have lost their marks', TIME
   await untilLogged(rehearsal, 'have lost their ends');
   const { stdout, stderr } = await commandFor(rehearsal).run(['recover', 'cache', '--yes']);
   expect(stdout, stderr).toContain('cache-2 was elected with 150 keys, as announced');
+  // The files were last changed by their repair, which is no write.
+  expect(stdout).toMatch(/^cache-2 +\w+ +150 +- +lost its end/m);
 });
 
 it('prefers a damaged copy with the last updates to an intact one with more keys', TIMEOUT, async () => {

@@ -125,7 +125,7 @@ async function describeFiles(
     incarnation: readIncarnation(settings.dataDir)?.id,
     forcedIn: record?.term.forcedIn,
     keys: isLoaded ? info.keys : undefined,
-    lastWrite: await lastChangeOf(source),
+    lastWrite: data.repair ? undefined : await lastChangeOf(source),
     damage: isDamaged ? 'inside' : data.repair && 'end',
     unreadableBytes: plan.unreadableBytes,
     findings: [...(hasLostEnd ? ['MISSING: the writes at the end of a file.'] : []), ...findingsOf(plan)],

@@ -91,7 +91,6 @@ function runningMaster(observed: ObservedState, member: Member): string | undefi
 const ENABLE_RETRY_MS = 1000;
 /** How often a server without an AOF is polled. Once it has synced, its writes are not on disk until the agent notices. */
 const SYNC_POLL_MS = 50;
-const BACKLOG_TOO_SMALL = "the master's backlog no longer has the missed writes. Raise replicationBacklog";
 
 /** Returns why the stopping server should not save a snapshot for its next start, or undefined if it should. */
 export function whyNoSnapshot(observed: ObservedState, own?: AgentReport): string | undefined {
@@ -128,7 +127,8 @@ function chooseSubstitute(
   if (snapshot && master) {
     if (![master.replicationId, master.previousId].includes(snapshot.replicationId))
       whyFullSync = 'the master has restarted, or has changed more than once, since the snapshot';
-    else if (snapshot.offset + 1 < (master.backlogStart ?? Infinity)) whyFullSync = BACKLOG_TOO_SMALL;
+    else if (snapshot.offset + 1 < (master.backlogStart ?? Infinity))
+      whyFullSync = "the master's backlog no longer has the missed writes. Raise replicationBacklog";
   }
   if (snapshot && whyFullSync === undefined) return { substitute: 'snapshot' };
   return { substitute: isLarge ? 'nothing' : undefined, whyFullSync };
@@ -163,7 +163,7 @@ export function decideRestart(
   if (!info.hasStoppedAof) return idle(undefined, 'the AOF is enabled');
   const { substitute, enabledAt = -Infinity } = before;
   if (info.syncing && substitute === 'snapshot') {
-    const log = [event('full-sync-needed', {}, BACKLOG_TOO_SMALL)];
+    const log = [event('full-sync-needed', {}, 'the master has refused a partial resync. Its log has the reason')];
     return { ...idle<RestartMemory>({ substitute: 'nothing' }, 'receiving a full sync'), log };
   }
   if (info.loading || info.streamOffset === undefined)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { memberOf } from '../../../../../../src/programs/agent/election/decide/member.js';
-import { decideStart, type StartMemory } from '../../../../../../src/programs/agent/engine/decide/start.js';
+import { decideRestart, decideStart, type StartMemory } from '../../../../../../src/programs/agent/engine/decide/start.js';
 import { NO_BALLOT } from '../../../../../../src/programs/agent/protocol/state.js';
 import type { VolumeData } from '../../../../../../src/programs/agent/state/observed-state.js';
 import { ballotOf, fileAt } from '../../../../../support/agent/protocol.js';
@@ -34,6 +34,12 @@ it.each([
   ["a newer engine's file stays in place", waiting('s1', { fault: 'newer', foreign: true }), []],
 ])('%s', (_, scene, orders) => {
   expect(play(scene).run(10_000).orders()).toEqual(orders);
+});
+
+it('a refused partial resync is not blamed on the backlog, because the master may have restarted', () => {
+  const scene = new Scene({ me: 's1' }).says('s1', { hasStoppedAof: true, syncing: true }).askAll();
+  const { log } = decideRestart(scene.observed(), { substitute: 'snapshot' });
+  expect(JSON.stringify(log)).toContain('the master has refused a partial resync');
 });
 
 it('a start is repeated after 5 s, or at once in a restarted container', () => {
