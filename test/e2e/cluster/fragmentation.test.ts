@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { GROWTHS, growValues } from '../../support/growing-values.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
+import { diagnose } from './examples/support.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -13,6 +14,7 @@ describe.each(['redis', 'valkey'])('a full cache on %s', (engine) => {
     const manifest = RenderedTopology.from(objects as unknown as KubeObject[], engine);
     const topology = await Deployment.create(manifest, `fragmentation-${engine}`);
     onTestFinished(() => topology.delete());
+    diagnose(topology);
     const { kubectl } = topology;
     await topology.apply();
     await topology.ready(180);
