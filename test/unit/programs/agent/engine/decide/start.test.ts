@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { memberOf } from '../../../../../../src/programs/agent/election/decide/member.js';
-import { decideRestart, decideStart, type StartMemory } from '../../../../../../src/programs/agent/engine/decide/start.js';
+import {
+  decideRestart,
+  decideStart,
+  type StartMemory,
+} from '../../../../../../src/programs/agent/engine/decide/start.js';
 import { NO_BALLOT } from '../../../../../../src/programs/agent/protocol/state.js';
 import type { VolumeData } from '../../../../../../src/programs/agent/state/observed-state.js';
 import { ballotOf, fileAt } from '../../../../../support/agent/protocol.js';
