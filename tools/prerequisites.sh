@@ -3,8 +3,8 @@
 #
 # Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
 # the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
-# spin, openssl, buildah, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages. If
-# one is unavailable, its tests are listed as skipped. `all` installs them too, and is meant for a disposable machine.
+# spin, gcc, openssl, buildah, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages.
+# If one is unavailable, its tests are listed as skipped. `all` installs them too, and is meant for a disposable machine.
 # `quick` installs only those with which `npm test` checks the README's promises.
 # `engine` prints `redis` or `valkey`, whichever has a supported version that is installed or can be installed.
 # `machines` installs the Debian packages for the tests with sick disks and bad links (test/support/machines).
@@ -51,6 +51,9 @@ main() {
   want valkey-server valkey-server valkey
   want shellcheck shellcheck shellcheck
   want spin spin spin
+  # Spin generates a C program. Debian's package depends on neither the compiler nor the headers.
+  want gcc gcc gcc
+  want_package stdio.h libc6-dev gcc -E -include stdio.h -x c /dev/null
   want strace strace strace
   want prometheus-redis-exporter prometheus-redis-exporter redis_exporter
   want buildah buildah buildah

@@ -66,6 +66,7 @@ test('does nothing if all prerequisites are installed', () => {
     'valkey-server',
     'shellcheck',
     'spin',
+    'gcc',
     'strace',
     'haproxy',
     'openssl',
@@ -143,7 +144,15 @@ test('with `all`, tries to install the optional tools and continues if that fail
   fakeInstaller('apt-cache', '');
   const { status, calls } = run({}, ['all']);
   expect(status).toBe(0);
-  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(16);
+  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(18);
+});
+
+test("with `all`, installs the compiler and the headers that Spin needs for the protocol's model", () => {
+  for (const program of ['redis-server', 'spin']) fake(program);
+  fakeSudo();
+  fakeInstaller('apt-get', '');
+  const packages = run({}, ['all']).calls.map((call) => call.split(' ').at(-1));
+  expect(packages).toEqual(expect.arrayContaining(['gcc', 'libc6-dev']));
 });
 
 test('leaves an existing policy-rc.d unchanged', () => {
