@@ -62,7 +62,9 @@ export function inCelery(hasTls: boolean, path?: string): Counting {
         .replace('asked = {', `asked = {${ofSentinels}, `)
         .concat(`app.conf.${toServers.replace(' = ', ' = app.conf.')}\n`)}`
     : plain;
-  return withWorker(snippet, path);
+  const program = withWorker(snippet, path);
+  // As docs/clients.md advises. With the system's CAs, a busy machine finishes no task within its timeout.
+  return hasTls ? { ...program, environment: { ...program.environment, SSL_CERT_FILE: '/dev/null' } } : program;
 }
 
 /** Returns the Celery snippet that does not use Sentinel as a program. */
