@@ -612,10 +612,10 @@ metadata:
       ConfigMap/cache-agent-c4241e39
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
-      ConfigMap/cache-verify-7c42efe0
-      ConfigMap/cache-verify-8eda5fb2
+      ConfigMap/cache-verify-2e47dbf2
+      ConfigMap/cache-verify-1825d1ce
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-b2a7c530
+      Job.batch/cache-verify-d9493360
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-b2a7c530
+  name: cache-verify-d9493360
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1348,9 +1348,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-7c42efe0
+                  name: cache-verify-2e47dbf2
               - configMap:
-                  name: cache-verify-8eda5fb2
+                  name: cache-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

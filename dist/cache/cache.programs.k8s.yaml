@@ -2427,18 +2427,18 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-7c42efe0
+  name: cache-verify-2e47dbf2
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 8fa46530, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program b987723d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
-    "use strict";var Vl=Object.create;var bt=Object.defineProperty;var Gl=Object.getOwnPropertyDescriptor;var Yl=Object.getOwnPropertyNames;var zl=Object.getPrototypeOf,Kl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Ql=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},bs=(r,e,t,n)=>{
-    if(e&&typeof e=="object"||typeof e=="function")for(let s of Yl(e))!Kl.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Gl(e,s))||n.enumerable});return r};var ks=(r,e,t)=>(t=r!=null?Vl(zl(r)):{},bs(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Xl=r=>bs(bt({},"__esModule",{value:!0}),r);var Gs=g((Yp,fc)=>{fc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    "use strict";var Gl=Object.create;var bt=Object.defineProperty;var Yl=Object.getOwnPropertyDescriptor;var zl=Object.getOwnPropertyNames;var Kl=Object.getPrototypeOf,Ql=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Xl=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},ks=(r,e,t,n)=>{
+    if(e&&typeof e=="object"||typeof e=="function")for(let s of zl(e))!Ql.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Yl(e,s))||n.enumerable});return r};var _s=(r,e,t)=>(t=r!=null?Gl(Kl(r)):{},ks(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Jl=r=>ks(bt({},"__esModule",{value:!0}),r);var Ys=g((zp,pc)=>{pc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2667,10 +2667,10 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var De=g(U=>{"use strict";var pc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
-    U.hasFlag=U.exists=U.list=void 0;var yc=pc(Gs()),Et=yc.default;U.list=Object.keys(Et);var mr={};U.list.forEach(r=>{mr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function hc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=hc;function mc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!mr[r])throw new Error("Unknown command "+r);return!!mr[r][e]}U.hasFlag=mc;function gc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    keyStop:1,step:1}}});var De=g(U=>{"use strict";var yc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
+    U.hasFlag=U.exists=U.list=void 0;var hc=yc(Ys()),Et=hc.default;U.list=Object.keys(Et);var mr={};U.list.forEach(r=>{mr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function mc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=mc;function gc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!mr[r])throw new Error("Unknown command "+r);return!!mr[r][e]}U.hasFlag=gc;function Sc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
     let n=Et[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let d=0;d<e.length&&s.subcommands;d++){
     let f=s.subcommands[String(e[d]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(d,f)=>{let y=[],h=Number(d[f]);for(let S=0;S<h;S++)y.push(
     S+f+1);return y},l=(d,f,y)=>{for(let h=f;h<d.length-1;h+=1)if(String(d[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
@@ -2678,16 +2678,16 @@ data:
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
     push(...a(e,0));break}case"msetex":{let d=Number(e[0]);for(let f=0;f<d;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let d=l(e,5,"STORE");d&&i.push(d);let f=l(
     e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let d=l(e,4,"STORE");d&&i.push(d);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,Ys(
-    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,Ys(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
+    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,zs(
+    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,zs(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
     if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=d+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let d=r==="\
     xread"?0:3;d<e.length-1;d++)if(String(e[d]).toUpperCase()==="STREAMS"){for(let f=d+1;f<=d+(e.length-1-d)/2;f++)i.push(f);break}break;default:if(s.step>0){let d=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=gc;function Ys(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var zs=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var gr;function Sc(r,e){try{let t=gr;
-    return gr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function bc(r){return gr=r,Sc}oe.tryCatch=bc});var we=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Le=zs();function Ks(r){setTimeout(function(){throw r},0)}function kc(r,e,t){return typeof e==
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=Sc;function zs(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ks=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var gr;function bc(r,e){try{let t=gr;
+    return gr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function kc(r){return gr=r,bc}oe.tryCatch=kc});var we=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Le=Ks();function Qs(r){setTimeout(function(){throw r},0)}function _c(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Le.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Le.tryCatch(e)(null):Le.
-    tryCatch(e)(null,n),s===Le.errorObj&&Ks(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Ks(s.e)}),
-    r}Sr.default=kc});var br=g(Qs=>{Qs.default=class{}});var Rt=g((Zp,kr)=>{var Xs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    tryCatch(e)(null,n),s===Le.errorObj&&Qs(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Qs(s.e)}),
+    r}Sr.default=_c});var br=g(Xs=>{Xs.default=class{}});var Rt=g((ey,kr)=>{var Js=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -2696,69 +2696,69 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],_c=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],wc=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
-    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Js=kr.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?_c(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Xs[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=Xs[(t^i>>8)&255]^i<<8}return i&16383};kr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Js(e[0]);t<n;)if(Js(e[t++])!==s)return-1;return s}});var ei=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var wc=/^(?:0|[1-9]\d*)$/;function Ec(r){return r==null}function Zs(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Rc(r){return Number.isSafeInteger(r)&&r>=0}function xc(r){return r!=null&&typeof r!="function"&&Rc(r.length)}
-    function Tc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Pc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return wc.test(r)}}function vc(r,e,t){return Tc(t)&&(typeof e=="number"&&xc(t)&&Pc(e)&&e<t.length||typeof e==
-    "string"&&e in t)?Zs(t[e],r):!1}function Cc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&vc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(Ec(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Zs(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=Cc});var ti=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Ac(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function Oc(r){return r!==null&&typeof r=="object"&&Ac(r)==="[object Arguments]"}Tt.isArguments=Oc});var Pt=g(Q=>{"use strict";var Mc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Zs=kr.exports=function(e){for(var t,
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?wc(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Js[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=Js[(t^i>>8)&255]^i<<8}return i&16383};kr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Zs(e[0]);t<n;)if(Zs(e[t++])!==s)return-1;return s}});var ti=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var Ec=/^(?:0|[1-9]\d*)$/;function Rc(r){return r==null}function ei(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function xc(r){return Number.isSafeInteger(r)&&r>=0}function Tc(r){return r!=null&&typeof r!="function"&&xc(r.length)}
+    function Pc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function vc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Ec.test(r)}}function Cc(r,e,t){return Pc(t)&&(typeof e=="number"&&Tc(t)&&vc(e)&&e<t.length||typeof e==
+    "string"&&e in t)?ei(t[e],r):!1}function Ac(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&Cc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(Rc(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&ei(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=Ac});var ri=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Oc(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function Mc(r){return r!==null&&typeof r=="object"&&Oc(r)==="[object Arguments]"}Tt.isArguments=Mc});var Pt=g(Q=>{"use strict";var Ic=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),ri=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Mc(e,r,t)};Object.defineProperty(Q,"_\
-    _esModule",{value:!0});Q.noop=void 0;function Ic(){}Q.noop=Ic;ri(ei(),Q);ri(ti(),Q)});var si=g(ni=>{ni.default=()=>()=>{}});var ai=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Dc=si(),_r=200;
-    ee.MAX_ARGUMENT_LENGTH=_r;var Lc="ioredis";function ii(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
-    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=ii;function oi(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=oi;function Nc(r){let e=(0,Dc.default)(`${Lc}:${r}`);function t(...n){
-    if(e.enabled){for(let s=1;s<n.length;s++){let i=ii(n[s]);typeof i=="string"&&i.length>_r&&(n[s]=oi(i,_r))}return e.apply(null,n)}}return Object.defineProperties(
+    r[n]=e[t]})),ni=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Ic(e,r,t)};Object.defineProperty(Q,"_\
+    _esModule",{value:!0});Q.noop=void 0;function Dc(){}Q.noop=Dc;ni(ti(),Q);ni(ri(),Q)});var ii=g(si=>{si.default=()=>()=>{}});var li=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Lc=ii(),_r=200;
+    ee.MAX_ARGUMENT_LENGTH=_r;var Nc="ioredis";function oi(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
+    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=oi;function ai(r,e){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=ai;function $c(r){let e=(0,Lc.default)(`${Nc}:${r}`);function t(...n){
+    if(e.enabled){for(let s=1;s<n.length;s++){let i=oi(n[s]);typeof i=="string"&&i.length>_r&&(n[s]=ai(i,_r))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}ee.default=
-    Nc});var ci=g(li=>{li.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
+    $c});var di=g(ci=>{ci.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
     k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
     k.convertBufferToString=void 0;var Je=Pt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Je.defaults}});Object.defineProperty(k,"isArg\
-    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var $c=ai();k.Debug=
-    $c.default;var Bc=ci();function wr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():wr(r[s],e);return n}if(qc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var Bc=li();k.Debug=
+    Bc.default;var qc=di();function wr(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():wr(r[s],e);return n}if(Uc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
     wr(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
-    wr;function qc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function Uc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=Uc;function ui(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}k.isInt=ui;function jc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=jc;function Fc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=Fc;function Hc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Hc;function Wc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}k.convertMapToArray=Wc;function Vc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}k.toArg=Vc;function Gc(r,e,t){let n=e.split(`
+    wr;function Uc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function jc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=jc;function fi(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}k.isInt=fi;function Fc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=Fc;function Hc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=Hc;function Wc(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Wc;function Vc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}k.convertMapToArray=Vc;function Gc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}k.toArg=Gc;function Yc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=Gc;function Yc(r){if(ui(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=di(h,y)}),(0,Je.
-    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=di(l,a)});let o={};return(s.
+    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=Yc;function zc(r){if(fi(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=ui(h,y)}),(0,Je.
+    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=ui(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
     1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Je.defaults)(o,i),o}k.parseURL=
-    Yc;function di(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function zc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=Bc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=zc;function Kc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Kc;function Qc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}k.shuffle=Qc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Xc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
-    Xc;function Jc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Jc});var fi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Er=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return Er(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},Zc=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},ed=r=>{let e=Er(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=ed;var td=r=>{for(let e=0;e<r.
-    length;e++){let t=Zc(r[e]);if(t&&t.toLowerCase()==="block"){let n=Er(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=td});var pi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
-    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var rd=function(r){return r};T.passthroughReplyTransformer=rd;var nd=function(r){
+    zc;function ui(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Kc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=qc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Kc;function Qc(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Qc;function Xc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}k.shuffle=Xc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Jc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
+    Jc;function Zc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Zc});var pi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Er=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return Er(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},ed=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},td=r=>{let e=Er(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=td;var rd=r=>{for(let e=0;e<r.
+    length;e++){let t=ed(r[e]);if(t&&t.toLowerCase()==="block"){let n=Er(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=rd});var yi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
+    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var nd=function(r){return r};T.passthroughReplyTransformer=nd;var sd=function(r){
     if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};T.
-    flattenNestedArrayItems=nd;var sd={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
-    id={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},od=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=od;var ad={2:{legacy:T.passthroughReplyTransformer,
-    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},ld=function(r,e){return id[e.protocol][e.replyMapping](
-    r,e)};T.transformVsimReply=ld;var cd=function(r,e){return sd[e.protocol][e.replyMapping](r,e)};T.transformPairReply=cd;var dd=function(r,e){return ad[e.protocol][e.
-    replyMapping](r,e)};T.transformStreamReadReply=dd;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var te=g(xr=>{"use strict";Object.defineProperty(xr,"__esModule",{value:!0});var yi=De(),ud=Rt(),fd=we(),Ee=F(),vt=fi(),$e=pi(),$=class r{static checkFlag(e,t){
+    flattenNestedArrayItems=sd;var id={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
+    od={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},ad=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=ad;var ld={2:{legacy:T.passthroughReplyTransformer,
+    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},cd=function(r,e){return od[e.protocol][e.replyMapping](
+    r,e)};T.transformVsimReply=cd;var dd=function(r,e){return id[e.protocol][e.replyMapping](r,e)};T.transformPairReply=dd;var ud=function(r,e){return ld[e.protocol][e.
+    replyMapping](r,e)};T.transformStreamReadReply=ud;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var te=g(xr=>{"use strict";Object.defineProperty(xr,"__esModule",{value:!0});var hi=De(),fd=Rt(),pd=we(),Ee=F(),vt=pi(),$e=yi(),$=class r{static checkFlag(e,t){
     return t=t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.
     reply[e]=t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:ud(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:fd(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
@@ -2783,41 +2783,41 @@ data:
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
     this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,Ee.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,fd.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,yi.exists)(this.name,{caseInsensitive:!0}))){
-    let t=(0,yi.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
+    n(s)}});this.promise=(0,pd.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,hi.exists)(this.name,{caseInsensitive:!0}))){
+    let t=(0,hi.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
     return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};$.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","ssubscribe"],EXIT_SUBSCRIBER_MODE:["unsubscribe","punsubscribe","sunsubscribe"],WILL_DISCONNECT:["quit"],HANDSHAKE_COMMANDS:["auth","h\
     ello","select","client","readonly","info"],IGNORE_RECONNECT_ON_ERROR:["client"],BLOCKING_COMMANDS:["blpop","brpop","brpoplpush","blmove","blmovem","bzpopmin","b\
     zpopmax","bzmpop","blmpop","xread","xreadgroup"],LAST_ARG_TIMEOUT_COMMANDS:["blpop","brpop","brpoplpush","blmove","bzpopmin","bzpopmax"],FIRST_ARG_TIMEOUT_COMMANDS:[
-    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};$._transformer={argument:{},reply:{}};xr.default=$;var hi=function(r){if(r.length===1){if(r[0]instanceof
-    Map)return(0,Ee.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,Ee.convertObjectToArray)(r[0])}return r},mi=function(r){if(r.length===2){
+    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};$._transformer={argument:{},reply:{}};xr.default=$;var mi=function(r){if(r.length===1){if(r[0]instanceof
+    Map)return(0,Ee.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,Ee.convertObjectToArray)(r[0])}return r},gi=function(r){if(r.length===2){
     if(r[1]instanceof Map)return[r[0]].concat((0,Ee.convertMapToArray)(r[1]));if(typeof r[1]=="object"&&r[1]!==null)return[r[0]].concat((0,Ee.convertObjectToArray)(
-    r[1]))}return r};$.setArgumentTransformer("mset",hi);$.setArgumentTransformer("msetnx",hi);$.setArgumentTransformer("hset",mi);$.setArgumentTransformer("hmset",
-    mi);$.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
+    r[1]))}return r};$.setArgumentTransformer("mset",mi);$.setArgumentTransformer("msetnx",mi);$.setArgumentTransformer("hset",gi);$.setArgumentTransformer("hmset",
+    gi);$.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
     {value:s,configurable:!0,enumerable:!0,writable:!0}):e[n]=s}return e}return r});$.setReplyTransformer("vsim",$e.transformVsimReply);$.setReplyTransformer("hrand\
     field",$e.transformPairReply);$.setReplyTransformer("xread",$e.transformStreamReadReply);$.setReplyTransformer("xreadgroup",$e.transformStreamReadReply);for(let r of $e.
     sortedSetWithScorePairCommands)$.setReplyTransformer(r,$e.transformPairReply);var Rr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(Pr=>{"use strict";Object.defineProperty(Pr,"__esModule",{value:!0});var pd=F(),yd=(0,pd.Debug)("AbstractConnector"),Tr=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{yd("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};Pr.default=Tr});var gi=g(Cr=>{"use strict";Object.defineProperty(Cr,"__esModule",{value:!0});var hd=require("net"),md=require("tls"),gd=F(),Sd=Ct(),vr=class extends Sd.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(Pr=>{"use strict";Object.defineProperty(Pr,"__esModule",{value:!0});var yd=F(),hd=(0,yd.Debug)("AbstractConnector"),Tr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{hd("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};Pr.default=Tr});var Si=g(Cr=>{"use strict";Object.defineProperty(Cr,"__esModule",{value:!0});var md=require("net"),gd=require("tls"),Sd=F(),bd=Ct(),vr=class extends bd.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(gd.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,md.connect)(n):this.stream=(0,hd.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Cr.default=vr});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});function bd(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    process.nextTick(()=>{if(!this.connecting){i(new Error(Sd.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,gd.connect)(n):this.stream=(0,md.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Cr.default=vr});var bi=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});function kd(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
     (e.port||26379)}var Ar=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
-    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(bd(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};Or.default=Ar});var ki=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var kd=F(),Mr=(0,kd.Debug)("FailoverDetector"),bi="+swit\
+    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(kd(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
+     @${this.cursor}`}};Or.default=Ar});var _i=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var _d=F(),Mr=(0,_d.Debug)("FailoverDetector"),ki="+swit\
     ch-master",Ir=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
-    disconnect()}async subscribe(){Mr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(bi).catch(s=>{Mr("Failed to subscr\
+    disconnect()}async subscribe(){Mr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(ki).catch(s=>{Mr("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
-    s===bi&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Mr("Failover detected, disconnecting"),this.connector.disconnect()}};At.FailoverDetector=
-    Ir});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var _d=require("net"),Ze=F(),wd=require("tls"),_i=Si();et.
-    SentinelIterator=_i.default;var Ed=Ct(),Rd=tt(),xd=ki(),Be=(0,Ze.Debug)("SentinelConnector"),Dr=class extends Ed.default{constructor(e){if(super(e.disconnectTimeout),
+    s===ki&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Mr("Failover detected, disconnecting"),this.connector.disconnect()}};At.FailoverDetector=
+    Ir});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var wd=require("net"),Ze=F(),Ed=require("tls"),wi=bi();et.
+    SentinelIterator=wi.default;var Rd=Ct(),xd=tt(),Td=_i(),Be=(0,Ze.Debug)("SentinelConnector"),Dr=class extends Rd.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
-    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new _i.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
+    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new wi.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
     e.role;return t||(Be("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,n=async()=>{
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
@@ -2825,61 +2825,61 @@ data:
     er ${l}ms.`;t&&(d+=` Last error: ${t.message}`),Be(d);let f=new Error(d);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Ze.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return Be("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,wd.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,_d.createConnection)(i),this.stream.once("\
+    this.stream=(0,Ed.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,wd.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
     se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Be(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
     if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(Ze.packObject).forEach(n=>{if((n.flags?n.
-    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(wi(n));this.sentinelIterator.add(i)&&Be("adding sentinel %s:%s",i.
+    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(Ei(n));this.sentinelIterator.add(i)&&Be("adding sentinel %s:%s",i.
     host,i.port)}}),Be("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(Ze.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(Td(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Rd.
+    sentinelNatResolve(Pd(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new xd.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",Pd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",vd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new xd.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};et.default=Dr;function Td(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new Td.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};et.default=Dr;function Pd(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),wi(t)}function wi(r){return{host:r.ip,port:Number(r.port)}}function Pd(){}});var Ei=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var vd=gi();qe.StandaloneConnector=
-    vd.default;var Cd=Ot();qe.SentinelConnector=Cd.default});var Ti=g((my,xi)=>{"use strict";var Ri=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),Ei(t)}function Ei(r){return{host:r.ip,port:Number(r.port)}}function vd(){}});var Ri=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var Cd=Si();qe.StandaloneConnector=
+    Cd.default;var Ad=Ot();qe.SentinelConnector=Ad.default});var Pi=g((gy,Ti)=>{"use strict";var xi=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Ue,Error);Object.defineProperty(Ue.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
-    function Lr(r,e,t){Ri(e),Ri.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
+    function Lr(r,e,t){xi(e),xi.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
     Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}rt.inherits(Lr,Ue);Object.defineProperty(
     Lr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function Nr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
     let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}rt.inherits(Nr,Ue);Object.defineProperty(
     Nr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Mt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Mt,Ue);Object.defineProperty(Mt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function $r(r){
     Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}rt.inherits($r,Mt);Object.defineProperty(
-    $r.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});xi.exports={RedisError:Ue,ParserError:Lr,ReplyError:Nr,AbortError:Mt,InterruptError:$r}});var Ci=g((gy,vi)=>{"use strict";var Pi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Br=class extends je{constructor(e,t,n){
-    Pi(t),Pi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
+    $r.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});Ti.exports={RedisError:Ue,ParserError:Lr,ReplyError:Nr,AbortError:Mt,InterruptError:$r}});var Ai=g((Sy,Ci)=>{"use strict";var vi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Br=class extends je{constructor(e,t,n){
+    vi(t),vi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},qr=class extends je{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
-    return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},Ur=class extends It{get name(){return this.constructor.name}};vi.exports=
-    {RedisError:je,ParserError:Br,ReplyError:qr,AbortError:It,InterruptError:Ur}});var nt=g((Sy,Ai)=>{"use strict";var Ad=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ti():Ci();Ai.exports=Ad});var Oi=g(Fr=>{"use strict";Object.defineProperty(Fr,"__esModule",{value:!0});var Od=nt(),jr=class extends Od.AbortError{constructor(e){let t=`Reached the max re\
+    return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},Ur=class extends It{get name(){return this.constructor.name}};Ci.exports=
+    {RedisError:je,ParserError:Br,ReplyError:qr,AbortError:It,InterruptError:Ur}});var nt=g((by,Oi)=>{"use strict";var Od=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Pi():Ai();Oi.exports=Od});var Mi=g(Fr=>{"use strict";Object.defineProperty(Fr,"__esModule",{value:!0});var Md=nt(),jr=class extends Md.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};Fr.default=jr});var Mi=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Md=Oi();Dt.MaxRetriesPerRequestError=Md.default});var Ii=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Di=g(Vr=>{"use strict";Object.defineProperty(Vr,"__esModule",{value:!0});var Wr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    return this.constructor.name}};Fr.default=jr});var Ii=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Id=Mi();Dt.MaxRetriesPerRequestError=Id.default});var Di=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Li=g(Vr=>{"use strict";Object.defineProperty(Vr,"__esModule",{value:!0});var Wr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
     this.set[Hr(e)][t]=!0}del(e,t){delete this.set[Hr(e)][t]}channels(e){return Object.keys(this.set[Hr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
     this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Vr.default=Wr;function Hr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
-    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var Li=g(Nt=>{"use strict";Object.defineProperty(Nt,"__esModule",{value:!0});Nt.VerbatimString=void 0;var Gr=class extends String{constructor(e,t){super(t),this.
-    format=e}};Nt.VerbatimString=Gr});var $i=g(Fe=>{"use strict";Object.defineProperty(Fe,"__esModule",{value:!0});Fe.BlobError=Fe.SimpleError=void 0;var Ni=nt(),Yr=class extends Ni.ReplyError{get name(){
-    return"ReplyError"}};Fe.SimpleError=Yr;var zr=class extends Ni.ReplyError{get name(){return"ReplyError"}};Fe.BlobError=zr});var io=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
+    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var Ni=g(Nt=>{"use strict";Object.defineProperty(Nt,"__esModule",{value:!0});Nt.VerbatimString=void 0;var Gr=class extends String{constructor(e,t){super(t),this.
+    format=e}};Nt.VerbatimString=Gr});var Bi=g(Fe=>{"use strict";Object.defineProperty(Fe,"__esModule",{value:!0});Fe.BlobError=Fe.SimpleError=void 0;var $i=nt(),Yr=class extends $i.ReplyError{get name(){
+    return"ReplyError"}};Fe.SimpleError=Yr;var zr=class extends $i.ReplyError{get name(){return"ReplyError"}};Fe.BlobError=zr});var oo=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,st,p,re,Vt,so,kn,B,Bi,Kr,Qr,Xr,Jr,$t,ae,Zr,en,Bt,tn,
-    rn,nn,qt,qi,_n,sn,it,He,on,le,Ui,ot,ji,an,Fi,ce,ln,Hi,Wi,Vi,cn,Gi,Yi,dn,zi,un,Ki,Y,Ut,jt,fn,Qi,at,Xi,pn,Ji,yn,hn,Zi,mn,eo,gn,Ft,Sn,bn,to,lt,Ht,ro,ct;Object.defineProperty(
-    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var no=Li(),Wt=$i();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,st,p,re,Vt,io,kn,B,qi,Kr,Qr,Xr,Jr,$t,ae,Zr,en,Bt,tn,
+    rn,nn,qt,Ui,_n,sn,it,He,on,le,ji,ot,Fi,an,Hi,ce,ln,Wi,Vi,Gi,cn,Yi,zi,dn,Ki,un,Qi,Y,Ut,jt,fn,Xi,at,Ji,pn,Zi,yn,hn,eo,mn,to,gn,Ft,Sn,bn,ro,lt,Ht,no,ct;Object.defineProperty(
+    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var so=Ni(),Wt=Bi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var x={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
     i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Gt=class{constructor(e){u.add(this),p.set(this,0),re.set(this,void 0),Vt.set(
     this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,Vt,{...e.getTypeMapping(),
     ...m.PUSH_TYPE_MAPPING},"f")}reset(){b(this,p,0,"f"),b(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){b(this,p,c(this,p,"f")-e.length,"f");return}
     if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){b(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(b(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){b(this,re,c(this,u,"m",so).bind(this,n),"f");break}if(c(this,u,"m",kn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Gt;st=Gt,p=new WeakMap,re=new WeakMap,Vt=new WeakMap,u=new WeakSet,so=function(e,t){return b(this,re,void 0,"f"),
+    c(this,p,"f"),++t),"f")===e.length){b(this,re,c(this,u,"m",io).bind(this,n),"f");break}if(c(this,u,"m",kn).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Gt;st=Gt,p=new WeakMap,re=new WeakMap,Vt=new WeakMap,u=new WeakSet,io=function(e,t){return b(this,re,void 0,"f"),
     c(this,u,"m",kn).call(this,e,t)},kn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,u,"m",Kr).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
     return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",Qr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
     u,"m",B).call(this,this.onReply,c(this,u,"m",Xr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",B).call(
@@ -2892,7 +2892,7 @@ data:
     this,u,"m",B).call(this,this.onReply,c(this,u,"m",jt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,u,"m",B).call(this,this.onReply,c(
     this,u,"m",pn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",mn).call(this,this.getTypeMapping(),
     t));case m.RESP_TYPES.PUSH:return c(this,u,"m",B).call(this,this.onPush,c(this,u,"m",jt).call(this,c(this,Vt,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,re,c(this,u,"m",Bi).bind(this,e,t),"f"),!0):(e(t),!1)},Bi=function(e,t,n){
+     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,re,c(this,u,"m",qi).bind(this,e,t),"f"),!0):(e(t),!1)},qi=function(e,t,n){
     return b(this,re,void 0,"f"),c(this,u,"m",B).call(this,e,t(n))},Kr=function(){return b(this,p,c(this,p,"f")+2,"f"),null},Qr=function(e,t){let n=t[c(this,p,"f")]===
     x.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Xr=function(e,t){if(e===String)return c(this,u,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case x["\
     +"]:return c(this,u,"m",Jr).call(this,!1,t);case x["-"]:return c(this,u,"m",Jr).call(this,!0,t);default:return c(this,u,"m",$t).call(this,!1,c(this,u,"m",ae).bind(
@@ -2906,8 +2906,8 @@ data:
     s-x[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},rn=function(e,t){if(e===String||e===Buffer)return c(this,u,"m",le).call(this,e,
     t);switch(t[c(this,p,"f")]){case x.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case x["+"]:return c(this,u,"m",nn).call(this,!1,t);case x["-"]:return c(this,u,"m",
     nn).call(this,!0,t);default:return c(this,u,"m",qt).call(this,!1,0,t)}},nn=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",
-    qt).bind(this,e,0):c(this,u,"m",qt).call(this,e,0,t)},qt=function(e,t,n){return n[c(this,p,"f")]===x.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",qi).
-    call(this,e,t,n)},qi=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case x["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",sn).
+    qt).bind(this,e,0):c(this,u,"m",qt).call(this,e,0,t)},qt=function(e,t,n){return n[c(this,p,"f")]===x.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",Ui).
+    call(this,e,t,n)},Ui=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case x["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",sn).
     call(this,e,0,t,n):c(this,u,"m",sn).bind(this,e,0,t);case x.E:case x.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,u,"m",it).call(this,
     o,n):c(this,u,"m",it).bind(this,o)}case x["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-x[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,u,"m",r).
     bind(this,e,t)},sn=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case x.E:case x.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
@@ -2917,23 +2917,23 @@ data:
     this,u,"m",He).bind(this,!0,e,0):c(this,u,"m",He).call(this,!0,e,0,t)}return c(this,u,"m",He).call(this,!1,e,0,t)},He=function r(e,t,n,s){let i=c(this,p,"f");do{
     let o=s[i];if(o===x["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-x[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},on=
     function(e,t){for(;e[t]!==x["\r"];)if(++t===e.length)return b(this,p,e.length,"f"),-1;return b(this,p,t+2,"f"),t},le=function(e,t){let n=c(this,p,"f"),s=c(this,
-    u,"m",on).call(this,t,n);if(s===-1)return c(this,u,"m",Ui).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},Ui=function r(e,t,n){
+    u,"m",on).call(this,t,n);if(s===-1)return c(this,u,"m",ji).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},ji=function r(e,t,n){
     let s=c(this,p,"f"),i=c(this,u,"m",on).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,u,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
     concat(e);return t===Buffer?o:o.toString()},ot=function(e,t){if(t[c(this,p,"f")]===x["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,u,"m",ae).call(
-    this,0,t);return typeof n=="function"?c(this,u,"m",ji).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",ce).bind(this,n,e):c(this,u,"m",ce).call(this,n,e,t)},
-    ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",
-    ce).call(this,s,t,n)},an=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,u,"m",Fi).
-    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Fi=function r(e,t,n,s,i){let o=c(this,p,"f")+
+    this,0,t);return typeof n=="function"?c(this,u,"m",Fi).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",ce).bind(this,n,e):c(this,u,"m",ce).call(this,n,e,t)},
+    Fi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",
+    ce).call(this,s,t,n)},an=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,u,"m",Hi).
+    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Hi=function r(e,t,n,s,i){let o=c(this,p,"f")+
     e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,u,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
     "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ce=function(e,t,n){return c(this,u,"m",an).call(this,e,2,t,n)},ln=function(e,t){
-    return c(this,u,"m",Hi).call(this,c(this,u,"m",ae).bind(this,0),e,t)},Hi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
-    c(this,u,"m",Wi).call(this,s,t,n)},Wi=function(e,t,n){let s=e-4;return t===no.VerbatimString?c(this,u,"m",Vi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
-    p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",ce).call(this,s,t,n))},Vi=function(e,t){let n=c(this,u,"m",an).bind(this,3,1,String);return c(this,
+    return c(this,u,"m",Wi).call(this,c(this,u,"m",ae).bind(this,0),e,t)},Wi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
+    c(this,u,"m",Vi).call(this,s,t,n)},Vi=function(e,t,n){let s=e-4;return t===so.VerbatimString?c(this,u,"m",Gi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
+    p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",ce).call(this,s,t,n))},Gi=function(e,t){let n=c(this,u,"m",an).bind(this,3,1,String);return c(this,
     p,"f")>=t.length?c(this,u,"m",cn).bind(this,e,n):c(this,u,"m",cn).call(this,e,n,t)},cn=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).
-    bind(this,e,s):c(this,u,"m",Gi).call(this,e,s,n)},Gi=function(e,t,n){return c(this,u,"m",Yi).call(this,t,c(this,u,"m",ce).bind(this,e,String),n)},Yi=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new no.VerbatimString(e,s)},dn=function(e){let t=c(this,u,"m",le).call(this,String,e);return typeof t==
-    "function"?c(this,u,"m",zi).bind(this,t):new Wt.SimpleError(t)},zi=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.SimpleError(
-    n)},un=function(e){let t=c(this,u,"m",ot).call(this,String,e);return typeof t=="function"?c(this,u,"m",Ki).bind(this,t):new Wt.BlobError(t)},Ki=function r(e,t){
+    bind(this,e,s):c(this,u,"m",Yi).call(this,e,s,n)},Yi=function(e,t,n){return c(this,u,"m",zi).call(this,t,c(this,u,"m",ce).bind(this,e,String),n)},zi=function r(e,t,n){
+    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new so.VerbatimString(e,s)},dn=function(e){let t=c(this,u,"m",le).call(this,String,e);return typeof t==
+    "function"?c(this,u,"m",Ki).bind(this,t):new Wt.SimpleError(t)},Ki=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.SimpleError(
+    n)},un=function(e){let t=c(this,u,"m",ot).call(this,String,e);return typeof t=="function"?c(this,u,"m",Qi).bind(this,t):new Wt.BlobError(t)},Qi=function r(e,t){
     let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.BlobError(n)},Y=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
     p,"f"),++n),"f")===t.length?c(this,u,"m",Ut).bind(this,s,e):c(this,u,"m",Ut).call(this,s,e,t)},Ut=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
     u,"m",Kr).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,u,"m",Qr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,u,"m",Xr).call(
@@ -2943,50 +2943,50 @@ data:
     VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",dn).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",un).call(this,n);case m.
     RESP_TYPES.ARRAY:return c(this,u,"m",jt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,u,"m",pn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,u,"m",mn).
     call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},jt=function(e,t){return t[c(this,p,"f")]===x["-"]?(b(this,p,c(this,
-    p,"f")+4,"f"),null):c(this,u,"m",fn).call(this,c(this,u,"m",ae).call(this,0,t),e,t)},fn=function(e,t,n){return typeof e=="function"?c(this,u,"m",Qi).bind(this,e,
-    t):c(this,u,"m",at).call(this,new Array(e),0,t,n)},Qi=function(e,t,n){return c(this,u,"m",fn).call(this,e(n),t,n)},at=function r(e,t,n,s){for(let i=t;i<e.length;i++){
-    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Xi).bind(this,
-    e,i,o,n);e[i]=o}return e},Xi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",at).call(this,
-    e,t,s,i))},pn=function(e,t){let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",Ji).bind(this,n,e):c(this,u,"m",yn).call(this,n,e,t)},
-    Ji=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",yn).call(this,s,t,n)},yn=function(e,t,n){return t[m.RESP_TYPES.
+    p,"f")+4,"f"),null):c(this,u,"m",fn).call(this,c(this,u,"m",ae).call(this,0,t),e,t)},fn=function(e,t,n){return typeof e=="function"?c(this,u,"m",Xi).bind(this,e,
+    t):c(this,u,"m",at).call(this,new Array(e),0,t,n)},Xi=function(e,t,n){return c(this,u,"m",fn).call(this,e(n),t,n)},at=function r(e,t,n,s){for(let i=t;i<e.length;i++){
+    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Ji).bind(this,
+    e,i,o,n);e[i]=o}return e},Ji=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",at).call(this,
+    e,t,s,i))},pn=function(e,t){let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",Zi).bind(this,n,e):c(this,u,"m",yn).call(this,n,e,t)},
+    Zi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",yn).call(this,s,t,n)},yn=function(e,t,n){return t[m.RESP_TYPES.
     SET]===Set?c(this,u,"m",hn).call(this,new Set,e,t,n):c(this,u,"m",at).call(this,new Array(e),0,t,n)},hn=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
-    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,u,"m",Zi).bind(this,e,t,i,n);e.add(i),--t}return e},
-    Zi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",hn).call(this,e,t-1,s,i))},mn=function(e,t){
-    let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",eo).bind(this,n,e):c(this,u,"m",gn).call(this,n,e,t)},eo=function r(e,t,n){let s=e(
+    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,u,"m",eo).bind(this,e,t,i,n);e.add(i),--t}return e},
+    eo=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",hn).call(this,e,t-1,s,i))},mn=function(e,t){
+    let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",to).bind(this,n,e):c(this,u,"m",gn).call(this,n,e,t)},to=function r(e,t,n){let s=e(
     n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",gn).call(this,s,t,n)},gn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
     this,u,"m",Ft).call(this,new Map,e,t,n);case Array:return c(this,u,"m",at).call(this,new Array(e*2),0,t,n);default:return c(this,u,"m",Ht).call(this,{},e,t,n)}},
     Ft=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Sn).call(this,n,s);if(typeof i=="functio\
-    n")return c(this,u,"m",to).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",lt).bind(this,e,t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,
+    n")return c(this,u,"m",ro).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",lt).bind(this,e,t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,
     "m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",lt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},Sn=function(e,t){var n;let s=t[c(this,p,"f")];
     return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",bn).bind(this,s,e):c(this,u,"m",bn).call(this,s,e,t)},bn=function(e,t,n){switch(e){case m.RESP_TYPES.
     SIMPLE_STRING:return c(this,u,"m",le).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",ot).call(this,String,n);default:return c(this,u,"m",
-    Ut).call(this,e,t,n)}},to=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
+    Ut).call(this,e,t,n)}},ro=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
     this,u,"m",lt).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",lt).bind(this,e,t,o,
     a,s):(e.set(o,a),c(this,u,"m",Ft).call(this,e,t-1,s,i))},lt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,u,"m",r).bind(this,e,t,n,a,i):
     (e.set(n,a),c(this,u,"m",Ft).call(this,e,t-1,i,o))},Ht=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(
-    this,u,"m",Sn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",ro).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",ct).bind(this,e,
+    this,u,"m",Sn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",no).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",ct).bind(this,e,
     t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",ct).bind(this,e,t,i,o,n);i==="__proto__"||i===
-    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},ro=function r(e,t,n,s,i){let o=n(i);if(typeof o==
+    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},no=function r(e,t,n,s,i){let o=n(i);if(typeof o==
     "function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,u,"m",ct).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(
     this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",ct).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
     configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,u,"m",Ht).call(this,e,t-1,s,i))},ct=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
     u,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,u,
-    "m",Ht).call(this,e,t-1,i,o))};_n={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var co=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var oo=te(),Id=F(),ao=Di(),N=io(),lo=(0,Id.Debug)("dataHandler"),Rn=class{constructor(e,t){
-    this.redis=e;let n=Nd(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    "m",Ht).call(this,e,t-1,i,o))};_n={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var uo=g(xn=>{"use strict";Object.defineProperty(xn,"__esModule",{value:!0});var ao=te(),Dd=F(),lo=Li(),N=oo(),co=(0,Dd.Debug)("dataHandler"),Rn=class{constructor(e,t){
+    this.redis=e;let n=$d(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
     redis.emit("moved"),this.redis.handleReconnection(e,t)}returnReply(e){if(this.handleMonitorReply(e)||this.redis.condition.protocol!==3&&this.handleSubscriberReply(
-    e))return;let t=this.shiftCommand(e);t&&(oo.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new ao.default,this.redis.
-    condition.subscriber.add(t.command.name,e[1].toString()),wn(t.command,e[2])||this.redis.commandQueue.unshift(t)):oo.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
+    e))return;let t=this.shiftCommand(e);t&&(ao.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new lo.default,this.redis.
+    condition.subscriber.add(t.command.name,e[1].toString()),wn(t.command,e[2])||this.redis.commandQueue.unshift(t)):ao.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
     name)?En(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
-    switch(lo('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
-    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new ao.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
+    switch(co('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
+    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new lo.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
     shiftCommand(e);if(!s)return;wn(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
     condition.subscriber){let i=e[1]?e[1].toString():null;i&&this.redis.condition.subscriber.del(t,i)}let n=e[2];if(Number(n)===0&&(this.redis.condition.subscriber=
     !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;En(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
     let t=this.redis.commandQueue.peekFront();return t&&t.command.name.toLowerCase()===e?!1:(e==="sunsubscribe"&&this.redis.emit("moved"),!0)}handleSubscriberReply(e){
-    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(lo('receive reply "%s" in subscriber mode',t),t){case"message":this.
+    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(co('receive reply "%s" in subscriber mode',t),t){case"message":this.
     redis.listeners("message").length>0&&this.redis.emit("message",e[1].toString(),e[2]?e[2].toString():""),this.redis.emit("messageBuffer",e[1],e[2]);break;case"pm\
     essage":{let n=e[1].toString();this.redis.listeners("pmessage").length>0&&this.redis.emit("pmessage",n,e[2].toString(),e[3].toString()),this.redis.emit("pmessag\
     eBuffer",n,e[2],e[3]);break}case"smessage":{this.redis.listeners("smessage").length>0&&this.redis.emit("smessage",e[1].toString(),e[2]?e[2].toString():""),this.
@@ -2997,26 +2997,26 @@ data:
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};xn.default=Rn;var Dd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};xn.default=Rn;var Ld={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
     [N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,[N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.DOUBLE]:Buffer,[N.RESP_TYPES.BOOLEAN]:Number,
-    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},Ld={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function Nd(r){let e=r.replyMapping==="resp3"?Ld:Dd;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
+    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},Nd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function $d(r){let e=r.replyMapping==="resp3"?Nd:Ld;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
     [N.RESP_TYPES.DOUBLE]:String}:e}var de=new WeakMap;function wn(r,e){let t=de.has(r)?de.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),de.delete(r),!0):(de.
     set(r,t),!1)}function En(r,e){let t=de.has(r)?de.get(r):r.args.length;return t===0?Number(e)===0?(de.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
     (de.set(r,t),!1))}});var dt=g(v=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.interceptHimportControlCommand=v.isHimportControlCommand=v.isInternalHimportCommand=
     v.unbindHimportCoordinator=v.setHimportRole=v.interceptHimportPipeline=v.interceptHimportCommand=v.getHimportBinding=v.bindHimportCoordinator=v.cloneHimportFieldsets=
-    v.hasHimportCoordinator=void 0;var fo=te(),$d=F();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,po=new WeakSet,Bd=(0,$d.Debug)("him\
-    port");function uo(r){return r instanceof Buffer?Buffer.from(r):r}function Tn(r){return Buffer.from(r).toString("base64")}function yo(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function qd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+    v.hasHimportCoordinator=void 0;var po=te(),Bd=F();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,yo=new WeakSet,qd=(0,Bd.Debug)("him\
+    port");function fo(r){return r instanceof Buffer?Buffer.from(r):r}function Tn(r){return Buffer.from(r).toString("base64")}function ho(r){return r===void 0?"":Buffer.
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function Ud(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
-    h HIMPORT fieldset fields value must be an array");let s=uo(n.name),i=Tn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
-    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return uo(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=qd;var Pn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    h HIMPORT fieldset fields value must be an array");let s=fo(n.name),i=Tn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
+    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return fo(a)});return Object.freeze(
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=Ud;var Pn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
     new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:Tn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
-    "himport"||yo(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(Tn(n));if(!s)return;let i={
+    "himport"||ho(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(Tn(n));if(!s)return;let i={
     definition:s,recoveryAttempts:0,recoveryInstalled:!1};return this.managedSets.set(e,i),i}prepareCommand(e,t){let n=this.classify(t);if(n)return this.ensurePrepared(
     e,n.definition)}hasManagedSet(e){return e.some(t=>this.classify(t)!==void 0)}prepareCommands(e,t){let n=new Set;for(let s of t){let i=this.prepareCommand(e,s);i&&
     n.add(i)}if(n.size!==0)return Promise.all(n).then(()=>{})}interceptCommand(e,t,n,s){if(t.isSettled)return!0;if(t.name.toLowerCase()==="reset"&&this.invalidate(e),
@@ -3024,62 +3024,62 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Yd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!zd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
     ensurePrepared(a,s.definition);Promise.resolve(d).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
-    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new fo.default("h\
-    import",["PREPARE",t.name,...t.fields]);po.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
+    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new po.default("h\
+    import",["PREPARE",t.name,...t.fields]);yo.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
     this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};v.default=
-    Pn;function Ud(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=Ud;function jd(r){return Re.get(r)}v.getHimportBinding=
-    jd;function Fd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||ho(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=Fd;function Hd({
+    Pn;function jd(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=jd;function Fd(r){return Re.get(r)}v.getHimportBinding=
+    Fd;function Hd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||mo(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=Hd;function Wd({
     owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Re.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
      available for the pipeline")),!0;l=h,s(l)}let d=a.coordinator.prepareCommands(l,e);return d?(d.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}v.interceptHimportPipeline=
-    Hd;function Wd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Wd;function Vd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
-    !1}v.unbindHimportCoordinator=Vd;function ho(r){return po.has(r)}v.isInternalHimportCommand=ho;function mo(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(yo(r.args[0]))}v.isHimportControlCommand=mo;function Gd(r,e){if(!mo(e)||r.length===0)return!1;let t=r.map(n=>{let s=new fo.
+    Wd;function Vd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Vd;function Gd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
+    !1}v.unbindHimportCoordinator=Gd;function mo(r){return yo.has(r)}v.isInternalHimportCommand=mo;function go(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(ho(r.args[0]))}v.isHimportControlCommand=go;function Yd(r,e){if(!go(e)||r.length===0)return!1;let t=r.map(n=>{let s=new po.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&Bd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
-    Gd;function Yd(r){return r.message.toLowerCase().includes("no such fieldset")}});var wo=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var zd=nt(),Kd=te(),
-    Qd=Mi(),xe=F(),Xd=Ii(),Jd=co(),ko=dt(),D=(0,xe.Debug)("connection");function go(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&qd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
+    Yd;function zd(r){return r.message.toLowerCase().includes("no such fieldset")}});var Eo=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var Kd=nt(),Qd=te(),
+    Xd=Ii(),xe=F(),Jd=Di(),Zd=uo(),_o=dt(),D=(0,xe.Debug)("connection");function So(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
-    hello(n),errorHandler:bo})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:bo});r.condition.select&&e.push({kind:"sele\
+    hello(n),errorHandler:ko})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:ko});r.condition.select&&e.push({kind:"sele\
     ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(D("set the connection name [%s]",r.options.connectionName),
     e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(D("set the connection to readonly mode"),
     e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(D("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",Xd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
-    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,ko.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
-    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function So(r,e){if(e!==
+    "SETINFO","LIB-VER",Jd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,_o.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
+    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function bo(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
-    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&_o(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function Zd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Jd.
-    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,ko.getHimportBinding)(r)?.coordinator.beginSession(
-    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await So(go(r),r.condition.protocol)}catch(i){if(!n())return;
-    if(!_o(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
+    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&wo(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
+    if(a){a(o.reason);continue}throw o.reason}}}function eu(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Zd.
+    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,_o.getHimportBinding)(r)?.coordinator.beginSession(
+    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await bo(So(r),r.condition.protocol)}catch(i){if(!n())return;
+    if(!wo(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
      support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),D("server rejected RESP3, downgrading connection to \
-    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await So(go(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
+    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await bo(So(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
     if(!n())return;if(!r.options.enableReadyCheck)return s()?H.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=Zd;function bo(r){let e=r.
+    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=eu;function ko(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
-    on 5 and under.`);return}throw r}function _o(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function vn(r){let e=new zd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function eu(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(vn(n));continue}t++}}function tu(r){
+    on 5 and under.`);return}throw r}function wo(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
+    LO")}function vn(r){let e=new Kd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function tu(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(vn(n));continue}t++}}function ru(r){
     for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(vn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(vn(t))):e++}}function ru(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&eu(r.commandQueue),r.offlineQueue.length&&tu(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    e,1),t.reject(vn(t))):e++}}function nu(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&tu(r.commandQueue),r.offlineQueue.length&&ru(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
     r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,D("skip reconnecting since the connection\
      is manually closed."),e();if(typeof r.options.retryStrategy!="function")return D("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
     retryStrategy(++r.retryAttempts);if(typeof n!="number")return D("skip reconnecting because `retryStrategy` doesn't return a number"),e();D("reconnect in %sms",n),
     r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
     typeof s=="number"&&(s<0?D("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(D("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Qd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
-    ru;function nu(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=nu;function su(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Kd.default.
+    nd queue..."),r.flushQueue(new Xd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
+    nu;function su(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=su;function iu(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Qd.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
     null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
@@ -3088,48 +3088,48 @@ data:
     for(D("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
     t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){D("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}H.readyHandler=su});var Eo=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}H.readyHandler=iu});var Ro=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var On=g(An=>{"use strict";Object.defineProperty(An,"__esModule",{value:!0});var iu=require("stream"),Cn=class extends iu.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var On=g(An=>{"use strict";Object.defineProperty(An,"__esModule",{value:!0});var ou=require("stream"),Cn=class extends ou.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
-    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};An.default=Cn});var Co=g(O=>{"use strict";Object.defineProperty(O,"__esModule",{value:!0});O.executeWithAutoPipelining=O.getFirstValueInFlattenedArray=O.shouldUseAutoPipelining=
-    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var xo=Pt(),ou=Rt(),Ro=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
+    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};An.default=Cn});var Ao=g(O=>{"use strict";Object.defineProperty(O,"__esModule",{value:!0});O.executeWithAutoPipelining=O.getFirstValueInFlattenedArray=O.shouldUseAutoPipelining=
+    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var To=Pt(),au=Rt(),xo=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
-    function To(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
+    function Po(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
     delete(e);let n=t[O.kCallbacks];t[O.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&To(r,e)})}function au(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=au;function Po(r){for(let e=0;e<
-    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,xo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}O.getFirstValueInFlattenedArray=Po;function lu(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
-    if(n.length)return t[n[0]]}return Po(e)}function vo(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(xo.noop),(0,Ro.default)(
-    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}vo(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[ou(`${i}${lu(
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&Po(r,e)})}function lu(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=lu;function vo(r){for(let e=0;e<
+    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,To.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
+    0)return n[0]}}O.getFirstValueInFlattenedArray=vo;function cu(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    if(n.length)return t[n[0]]}return vo(e)}function Co(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(To.noop),(0,xo.default)(
+    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}Co(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[au(`${i}${cu(
     t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let d=(0,zt.exists)(t)&&(0,zt.hasFlag)(t,"readonly");o+=d?":read":":write"}if(!r._autoPipelines.
-    has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(To,r,
-    o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,Ro.default)(l,s)}
-    O.executeWithAutoPipelining=vo});var Ao=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});var cu=require("crypto"),du=te(),uu=we(),Mn=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,cu.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends du.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
+    has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(Po,r,
+    o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,xo.default)(l,s)}
+    O.executeWithAutoPipelining=Co});var Oo=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});var du=require("crypto"),uu=te(),fu=we(),Mn=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,du.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends uu.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,uu.default)(i.promise,s),e.sendCommand(i)}};In.default=Mn});var Nn=g(Ln=>{"use strict";Object.defineProperty(Ln,"__esModule",{value:!0});var fu=De(),Kt=Co(),pu=te(),yu=Ao(),ne=class{constructor(){this.options={},this.scriptsSet=
+    a)}),(0,fu.default)(i.promise,s),e.sendCommand(i)}};In.default=Mn});var Nn=g(Ln=>{"use strict";Object.defineProperty(Ln,"__esModule",{value:!0});var pu=De(),Kt=Ao(),yu=te(),hu=Oo(),ne=class{constructor(){this.options={},this.scriptsSet=
     {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return Dn.slice(0)}createBuiltinCommand(e){return{string:ue(null,e,"utf8"),buffer:ue(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new yu.default(t.lua,t.numberOfKeys,this.options.
-    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=Oo(e,e,n,"utf8"),this[e+"Buffer"]=Oo(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},Dn=fu.list.filter(r=>r!=="monitor");Dn.push("sentinel");Dn.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
+    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new hu.default(t.lua,t.numberOfKeys,this.options.
+    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=Mo(e,e,n,"utf8"),this[e+"Buffer"]=Mo(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
+    s not implemented')}},Dn=pu.list.filter(r=>r!=="monitor");Dn.push("sentinel");Dn.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
     r+"Buffer",r,null)});ne.prototype.call=ue("call","utf8");ne.prototype.callBuffer=ue("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function ue(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
     new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Kt.shouldUseAutoPipelining)(this,r,s)?(0,Kt.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new pu.default(s,n,o,i))}}function Oo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    this.sendCommand(new yu.default(s,n,o,i))}}function Mo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
     return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Kt.shouldUseAutoPipelining)(this,r,e)?(0,Kt.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}Ln.default=ne});var qn=g(Bn=>{"use strict";Object.defineProperty(Bn,"__esModule",{value:!0});var $n=Rt(),Mo=De(),Io=we(),hu=require("util"),mu=te(),gu=require("buffer"),Su=F(),
-    bu=Nn(),ku=dt();function _u(r,e){let t=$n(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[$n(e[s])]!==n)return-1;return t}var fe=class extends bu.
+    this,s,o,i)}}Ln.default=ne});var qn=g(Bn=>{"use strict";Object.defineProperty(Bn,"__esModule",{value:!0});var $n=Rt(),Io=De(),Do=we(),mu=require("util"),gu=te(),Su=require("buffer"),bu=F(),
+    ku=Nn(),_u=dt();function wu(r,e){let t=$n(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[$n(e[s])]!==n)return-1;return t}var fe=class extends ku.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -3137,46 +3137,46 @@ data:
     name==="exec"&&Array.isArray(e[1])){let s=e[1].length;for(let i=0;i<s;i++){if(e[1][i]instanceof Error)continue;let o=this._queue[t-(s-i)];try{e[1][i]=o.transformReply(
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
-    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Mo.exists)(l.name,{caseInsensitive:!0})&&(0,Mo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
+    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Io.exists)(l.name,{caseInsensitive:!0})&&(0,Io.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
     s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,d=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!d&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let L=new mu.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new gu.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
     o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
     [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};Bn.default=fe;
-    var wu=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,wu.apply(this,arguments)};var Do=fe.prototype.execBuffer;fe.prototype.execBuffer=
-    (0,hu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),Do.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
-    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Su.noop),r&&!this.nodeifiedPromise&&
-    (this.nodeifiedPromise=!0,(0,Io.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
-    0)return this._transactions-=1,Do.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Io.default)(this.promise,r)),this._queue.length||this.
+    var Eu=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,Eu.apply(this,arguments)};var Lo=fe.prototype.execBuffer;fe.prototype.execBuffer=
+    (0,mu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),Lo.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
+    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(bu.noop),r&&!this.nodeifiedPromise&&
+    (this.nodeifiedPromise=!0,(0,Do.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
+    0)return this._transactions-=1,Lo.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Do.default)(this.promise,r)),this._queue.length||this.
     resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&$n.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=_u(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,ku.
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=wu(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,_u.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
     l,d={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=gu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
+    f.length>=Su.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
     stream.write(Buffer.concat(l))):d.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    d,n);return t.promise}}});var Fn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Eu=[{regex:/^ECHO/i,
+    d,n);return t.promise}}});var Fn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Ru=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function Ru(r,e){let t=0;for(let s of Eu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Ru;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
-    nnel"):require("node:diagnostics_channel")}catch{return}})(),Un=ut&&typeof ut.tracingChannel=="function",Lo=Un?ut.tracingChannel("ioredis:command"):void 0,No=Un?
-    ut.tracingChannel("ioredis:batch"):void 0,$o=Un?ut.tracingChannel("ioredis:connect"):void 0;function jn(r){return!!r&&r.hasSubscribers!==!1}var Bo=()=>{};function xu(r,e){
-    if(!jn(Lo))return r();let t=Lo.tracePromise(r,e());return t.catch(Bo),t}X.traceCommand=xu;function Tu(r,e){if(!jn(No))return r();let t=No.tracePromise(r,e());return t.
-    catch(Bo),t}X.traceBatch=Tu;function Pu(r,e){return jn($o)?$o.tracePromise(r,e()):r()}X.traceConnect=Pu});var Uo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Hn=F(),Wn=we(),qo=qn(),vu=Fn();function Cu(r){r.
-    pipeline=function(n){let s=new qo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
-    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new qo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
+    args:-1}];function xu(r,e){let t=0;for(let s of Ru)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=xu;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    nnel"):require("node:diagnostics_channel")}catch{return}})(),Un=ut&&typeof ut.tracingChannel=="function",No=Un?ut.tracingChannel("ioredis:command"):void 0,$o=Un?
+    ut.tracingChannel("ioredis:batch"):void 0,Bo=Un?ut.tracingChannel("ioredis:connect"):void 0;function jn(r){return!!r&&r.hasSubscribers!==!1}var qo=()=>{};function Tu(r,e){
+    if(!jn(No))return r();let t=No.tracePromise(r,e());return t.catch(qo),t}X.traceCommand=Tu;function Pu(r,e){if(!jn($o))return r();let t=$o.tracePromise(r,e());return t.
+    catch(qo),t}X.traceBatch=Pu;function vu(r,e){return jn(Bo)?Bo.tracePromise(r,e()):r()}X.traceConnect=vu});var jo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Hn=F(),Wn=we(),Uo=qn(),Cu=Fn();function Au(r){r.
+    pipeline=function(n){let s=new Uo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
+    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Uo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
     isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Hn.noop),(0,Wn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
     L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let d=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
     it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Hn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,vu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    _buildBatchContext"in this.redis?(0,Cu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Wn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Wn.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Hn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Cu});var jo=g(Vn=>{"use strict";Object.defineProperty(Vn,"__esModule",{value:!0});function Au(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Vn.default=Au});var Ho=g((qy,Fo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    isArray(s)&&(s=(0,Hn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Au});var Fo=g(Vn=>{"use strict";Object.defineProperty(Vn,"__esModule",{value:!0});function Ou(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Vn.default=Ou});var Wo=g((Uy,Ho)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}A.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};A.prototype.get=function(e){return this.peekAt(e)};A.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};A.prototype.
     peekFront=function(){return this.peek()};A.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(A.prototype,"length",{get:function(){return this.
@@ -3210,13 +3210,13 @@ data:
     _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};A.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};A.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Fo.exports=A});var tt=g(zn=>{"use strict";var Go;Object.defineProperty(zn,"__esModule",{value:!0});var Wo=De(),Yo=require("events"),Gn=we(),Ou=br(),me=te(),Mu=Ei(),Iu=Ot(),pe=wo(),
-    zo=Eo(),Du=On(),Lu=Uo(),se=F(),Yn=Fn(),Nu=jo(),$u=Nn(),ye=Pt(),We=dt(),Bu=dt(),Vo=Ho(),he=(0,se.Debug)("redis"),ge=class r extends $u.default{static createClient(...e){
+    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Ho.exports=A});var tt=g(zn=>{"use strict";var Yo;Object.defineProperty(zn,"__esModule",{value:!0});var Vo=De(),zo=require("events"),Gn=we(),Mu=br(),me=te(),Iu=Ri(),Du=Ot(),pe=Eo(),
+    Ko=Ro(),Lu=On(),Nu=jo(),se=F(),Yn=Fn(),$u=Fo(),Bu=Nn(),ye=Pt(),We=dt(),qu=dt(),Go=Wo(),he=(0,se.Debug)("redis"),ge=class r extends Bu.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
-    manuallyClosing=!1,this[Go]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Yo.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,Bu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
+    manuallyClosing=!1,this[Yo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),zo.EventEmitter.call(this),this.options.himportFieldsets=
+    (0,qu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new Iu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Mu.StandaloneConnector(this.options);this.options.
+    options.sentinels){let s=new Du.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Iu.StandaloneConnector(this.options);this.options.
     scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(ye.
     noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Yn.traceConnect)(()=>this._connect(),
     ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Gn.default)(t,e)}_connect(){
@@ -3239,7 +3239,7 @@ data:
      be used")),e.promise;if(typeof this.options.commandTimeout=="number"&&e.setTimeout(this.options.commandTimeout),!t&&this[We.hasHimportCoordinator]&&(0,We.interceptHimportCommand)(
     this,e,this.status==="ready",()=>{this.sendCommand(e)}))return e.promise;let n=this.getBlockingTimeoutInMs(e),s=this.status==="ready"||!t&&this.status==="connec\
     t"&&this.condition?.handshake&&(me.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,We.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
-    handshake&&(0,Wo.exists)(e.name,{caseInsensitive:!0})&&(0,Wo.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
+    handshake&&(0,Vo.exists)(e.name,{caseInsensitive:!0})&&(0,Vo.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
     _writableState&&this.stream._writableState.ended&&(s=!1):s=!1,s)he.enabled&&he("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
     name,e.args),t?"isPipeline"in t&&t.isPipeline?t.write(e.toWritable(t.destination.redis.stream)):t.write(e.toWritable(t)):this.stream.write(e.toWritable(this.stream)),
     this.commandQueue.push({command:e,stream:t,select:this.condition.select}),n!==void 0&&e.setBlockingTimeout(n),me.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
@@ -3250,7 +3250,7 @@ data:
     e.setBlockingTimeout(i)}}if(e.name==="select"&&(0,se.isInt)(e.args[0])){let i=parseInt(e.args[0],10);this.condition.select!==i&&(this.condition.select=i,this.emit(
     "select",i),he("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,Yn.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
     e)))}getBlockingTimeoutInMs(e){if(!me.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let n=e.
-    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??zo.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
+    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??Ko.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
     if(typeof this.options.blockingTimeout=="number"&&this.options.blockingTimeout>0)return this.options.blockingTimeout}setSocketTimeout(){let e=this.stream;this.socketTimeoutTimer=
     setTimeout(()=>{e.destroy(new Error(`Socket timeout. Expecting data, but didn't receive any in ${this.options.socketTimeout}ms.`)),this.socketTimeoutTimer=void 0},
     this.options.socketTimeout),e.once("data",()=>{clearTimeout(this.socketTimeoutTimer),this.socketTimeoutTimer=void 0,this.commandQueue.length!==0&&this.setSocketTimeout()})}scanStream(e){
@@ -3270,12 +3270,12 @@ data:
     batchMode:"MULTI",batchSize:e,database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_getDescription(){let e;return"path"in this.options&&
     this.options.path?e=this.options.path:this.stream&&this.stream.remoteAddress&&this.stream.remotePort?e=this.stream.remoteAddress+":"+this.stream.remotePort:"hos\
     t"in this.options&&this.options.host?e=this.options.host+":"+this.options.port:e="",this.options.connectionName&&(e+=` (${this.options.connectionName})`),e}resetCommandQueue(){
-    this.commandQueue=new Vo}resetOfflineQueue(){this.offlineQueue=new Vo}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
+    this.commandQueue=new Go}resetOfflineQueue(){this.offlineQueue=new Go}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
     "u"))if(typeof i=="object")(0,ye.defaults)(t,i);else if(typeof i=="string")(0,ye.defaults)(t,(0,se.parseURL)(i)),i.startsWith("rediss://")&&(n=!0);else if(typeof i==
     "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,ye.defaults)(t,{tls:!0}),(0,ye.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
     only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){he.enabled&&he("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Du.default({objectMode:!0,key:t,redis:this,
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Lu.default({objectMode:!0,key:t,redis:this,
     command:e,...n})}flushQueue(e,t){t=(0,ye.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
@@ -3283,119 +3283,119 @@ data:
     "string")return e(null,s);let i={},o=s.split(`\r
     `);for(let a=0;a<o.length;++a){let[l,...d]=o[a].split(":"),f=d.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;he("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Go=We.hasHimportCoordinator;ge.Cluster=Ou.default;ge.Command=me.default;ge.defaultOptions=zo.DEFAULT_REDIS_OPTIONS;
-    (0,Nu.default)(ge,Yo.EventEmitter);(0,Lu.addTransactionSupport)(ge.prototype);zn.default=ge});var Kn=g((C,Qo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
-    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Qo.exports=tt().default;var qu=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
-    return qu.default}});var Uu=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return Uu.default}});var ju=br();Object.defineProperty(C,"Cluster",
-    {enumerable:!0,get:function(){return ju.default}});var Fu=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return Fu.default}});var Hu=On();
-    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Hu.default}});var Wu=qn();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
-    return Wu.default}});var Vu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Vu.default}});var Ko=Ot();Object.defineProperty(
-    C,"SentinelConnector",{enumerable:!0,get:function(){return Ko.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Ko.SentinelIterator}});
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Yo=We.hasHimportCoordinator;ge.Cluster=Mu.default;ge.Command=me.default;ge.defaultOptions=Ko.DEFAULT_REDIS_OPTIONS;
+    (0,$u.default)(ge,zo.EventEmitter);(0,Nu.addTransactionSupport)(ge.prototype);zn.default=ge});var Kn=g((C,Xo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
+    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Xo.exports=tt().default;var Uu=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
+    return Uu.default}});var ju=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return ju.default}});var Fu=br();Object.defineProperty(C,"Cluster",
+    {enumerable:!0,get:function(){return Fu.default}});var Hu=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return Hu.default}});var Wu=On();
+    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Wu.default}});var Vu=qn();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
+    return Vu.default}});var Gu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Gu.default}});var Qo=Ot();Object.defineProperty(
+    C,"SentinelConnector",{enumerable:!0,get:function(){return Qo.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Qo.SentinelIterator}});
     C.ReplyError=nt().ReplyError;Object.defineProperty(C,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function Gu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=Gu});var Rp={};Ql(Rp,{BASIC_CHECKS:()=>Wl});module.exports=Xl(Rp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
+    be used.")}});function Yu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=Yu});var xp={};Xl(xp,{BASIC_CHECKS:()=>Vl});module.exports=Jl(xp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
     function I(r){return r.length===0?"none":r.join(", ")}async function V(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new E(I(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[R(o.reason)]:[]);if(i.length>0)throw new _(
-    I(i))}function R(r){return r instanceof Error?r.message:String(r)}function _s(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function ws(r){let e;return t=>{t!==e&&r(t),e=t}}var As=require("node:fs"),Os=require("node:net");var Jl={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Zl("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
+    I(i))}function R(r){return r instanceof Error?r.message:String(r)}function ws(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}function Es(r){let e;return t=>{t!==e&&r(t),e=t}}var Os=require("node:fs"),Ms=require("node:net");var Zl={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ec("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Ae("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:Ae("MAX_LAG",1e3),flowControl:Oe("FLOW_CONTROL"),strict:Oe("STRICT"),holdsReplies:Oe("HOLDS_REPLIES"),syncsWrites:Oe("SYNCS_WRITES"),detectNodeLoss:Oe("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Oe("SWITCH_OVER_ON_SLOW_DISK"),grace:Ae("GRACE",1e3,1)};function Ae(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(
-    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function Zl(r,e){return{variable:r,write:t=>t,read:t=>t.
-    oneOf(r,e)}}var vp=Object.keys(Jl);var Rs=require("node:net"),xs=require("node:tls");function j(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
-    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function Ts({user:r,
-    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Ps(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var ec=1e4,
-    Es=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:Es,callback:a=>(n?.(Es.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:ec};return t?(0,xs.connect)({...o,...t}):(0,Rs.connect)(o)}var tc=["ECONNRESET","ECONNABORTED","EPIPE"],rc=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],nc=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function vs(r,e){if(r instanceof AggregateError)return sc(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    tc.includes(t)?{kind:"refused",message:n}:nc.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function sc(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!rc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:t}}var Qe=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Ms(r,e){let t=new fr(r),n=e(t);if(t.problems.
-    length>0)throw new Qe(t.problems);return n}function Is(r){return(0,As.readFileSync)(r,"utf8").replace(/\n+$/,"")}var fr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
+    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function ec(r,e){return{variable:r,write:t=>t,read:t=>t.
+    oneOf(r,e)}}var Cp=Object.keys(Zl);var xs=require("node:net"),Ts=require("node:tls");function j(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function Ps({user:r,
+    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function vs(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var tc=1e4,
+    Rs=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:Rs,callback:a=>(n?.(Rs.subarray(0,a)),!0)},noDelay:!0,
+    keepAlive:!0,keepAliveInitialDelay:tc};return t?(0,Ts.connect)({...o,...t}):(0,xs.connect)(o)}var rc=["ECONNRESET","ECONNABORTED","EPIPE"],nc=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],sc=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Cs(r,e){if(r instanceof AggregateError)return ic(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    rc.includes(t)?{kind:"refused",message:n}:sc.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function ic(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!nc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:t}}var Qe=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Is(r,e){let t=new fr(r),n=e(t);if(t.problems.
+    length>0)throw new Qe(t.problems);return n}function Ds(r){return(0,Os.readFileSync)(r,"utf8").replace(/\n+$/,"")}var fr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
     "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>ur(s).length>
-    0&&ur(s).every(ic),n=ur(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    0&&ur(s).every(oc),n=ur(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
     osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>j(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function ur(r){return r.split(" ").filter(e=>e!=="")}function ic(r){return(0,Os.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
-    test(r)}var Ds="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,Ls=15e3,wt=6e4,Ns=300,pr=7,$s={switchover:60,observe:300},Bs={min:10,max:600},yr={default:4,max:8},qs=50,Us=200,js=6e4,G={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},Np=G.promotable+G.flowing+4e4+2*G.readBack;var oc=["verify","switchover","observe"];function Hs(r){let e={MODE:"verify",READY_TIMEOUT:`${Ns}`};return Ms({...e,...r},t=>{let n=t.oneOf("MODE",oc),s=Fs(t,"P\
+    "but is not set":`got '${s}'`}`),"")}};function ur(r){return r.split(" ").filter(e=>e!=="")}function oc(r){return(0,Ms.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    test(r)}var Ls="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,Ns=15e3,wt=6e4,$s=300,pr=7,Bs={switchover:60,observe:300},qs={min:10,max:600},yr={default:4,max:8},Us=50,js=200,Fs=6e4,G={promotable:15e3,
+    flowing:1e4,steady:1e3,readBack:3e4},$p=G.promotable+G.flowing+4e4+2*G.readBack;var ac=["verify","switchover","observe"];function Ws(r){let e={MODE:"verify",READY_TIMEOUT:`${$s}`};return Is({...e,...r},t=>{let n=t.oneOf("MODE",ac),s=Hs(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
-    , digits, '.', '-', '_'"),sentinels:ac(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:lc(t),servers:t.number("EXPECTED_SERVER\
+    , digits, '.', '-', '_'"),sentinels:lc(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:cc(t),servers:t.number("EXPECTED_SERVER\
     S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),agentPort:t.has("AGENT_P\
     ORT")?t.number("AGENT_PORT",1):void 0,memberAgents:t.has("MEMBER_AGENTS")?t.addresses("MEMBER_AGENTS"):void 0,user:t.optional("USER_NAME"),password:s,sentinelPassword:t.
-    has("SENTINEL_PASSWORD_FILE")?Fs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?uc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
-    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?cc(t):void 0,drill:n==="switchover"||n===
-    "observe"?dc(t,n):void 0}})}function ac(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
-    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function lc(r){return[
-    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function cc(r){return{
-    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function dc(r,e){let{min:t,max:n}=Bs;return{mode:e,limitSeconds:r.has(
-    "DRILL_LIMIT")?r.number("DRILL_LIMIT",t,n):$s[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,yr.max):yr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
-    function uc(r){let e=t=>Ws(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Fs(r,e){let t=r.passwordFile(e),
-    n=Ws(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Ws(r,e,t){try{return t?Is(t):void 0}catch(n){
-    r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}function Vs(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function hr(r,e,t){return Vs([r,e,t],{widths:[5,14],gap:" "})}var Xe=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    has("SENTINEL_PASSWORD_FILE")?Hs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?fc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
+    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?dc(t):void 0,drill:n==="switchover"||n===
+    "observe"?uc(t,n):void 0}})}function lc(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
+    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function cc(r){return[
+    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function dc(r){return{
+    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function uc(r,e){let{min:t,max:n}=qs;return{mode:e,limitSeconds:r.has(
+    "DRILL_LIMIT")?r.number("DRILL_LIMIT",t,n):Bs[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,yr.max):yr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
+    function fc(r){let e=t=>Vs(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Hs(r,e){let t=r.passwordFile(e),
+    n=Vs(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Vs(r,e,t){try{return t?Ds(t):void 0}catch(n){
+    r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}function Gs(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function hr(r,e,t){return Gs([r,e,t],{widths:[5,14],gap:" "})}var Xe=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};function Z(r,e,t){let n;return new Promise((s,i)=>{let o=setTimeout(()=>s(void 0),Math.max(0,r)),a=()=>i(t?.reason);
-    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var rr=ks(Kn(),1);function Xo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
+    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var rr=_s(Kn(),1);function Jo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
 
     `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
     `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
-    `,n,"latin1")}return t.subarray(0,n)}function Jo(r){return`*${r.length}\r
+    `,n,"latin1")}return t.subarray(0,n)}function Zo(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function W(r){return Array.isArray(r)}function Zo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    `).join("")}`}function W(r){return Array.isArray(r)}function ea(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Se(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var Yu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ea=32,zu=64*1024,Ku={"+":r=>r,"-":r=>({
-    error:r}),":":Ju,"(":r=>r,",":Zu,"#":r=>r==="t"?1:0,_:()=>null},Qu=["$","!","="],Xu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},ta=13,ra=10,Xt=class{constructor(e,t=Yu,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(r.afterMs)} ms`}var zu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ta=32,Ku=64*1024,Qu={"+":r=>r,"-":r=>({
+    error:r}),":":Zu,"(":r=>r,",":ef,"#":r=>r==="t"?1:0,_:()=>null},Xu=["$","!","="],Ju={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},ra=13,na=10,Xt=class{constructor(e,t=zu,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
-    ra,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==ta)throw new q("a line does not end in CR LF");let l=String.
+    na,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==ra)throw new q("a line does not end in CR LF");let l=String.
     fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==ta||a[l+s+1]!==ra)throw new q("a bulk \
+    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==ra||a[l+s+1]!==na)throw new q("a bulk \
     string is longer than its declared length");let d=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),i}parseLine(e,t){let n=Ku[e]?.(t),s=Xu[e];if(n!==void 0)this.add(n);else if(Qu.includes(e))this.startBulk(e,na(t));else if(s)this.startList(s.kind,s.per*na(
+    4):d),i}parseLine(e,t){let n=Qu[e]?.(t),s=Ju[e];if(n!==void 0)this.add(n);else if(Xu.includes(e))this.startBulk(e,sa(t));else if(s)this.startList(s.kind,s.per*sa(
     t));else throw new q(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new q(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new q(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ea),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(ea),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+     deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ta),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(ta),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new q(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>zu&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Ju(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Zu(r){
-    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function na(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var sa=["subscribe","psubscribe","ssubscribe"],ef=["message","pmessage","smessage"],tf=["CLIENT","REPLY","SKIP"],rf=1e3,nf=1e4,z=class r{constructor(e,t){this.endpoint=
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Ku&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Zu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function ef(r){
+    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function sa(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var ia=["subscribe","psubscribe","ssubscribe"],tf=["message","pmessage","smessage"],rf=["CLIENT","REPLY","SKIP"],nf=1e3,sf=1e4,z=class r{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Xt((n,s)=>this.receive(n,s),t.
-    limits,t.encoding),this.socket=Me(e,n=>this.take(n)),this.socket.on("error",n=>this.end(vs(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    limits,t.encoding),this.socket=Me(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Cs(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??nf)){let o=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(tf,n),new Promise(o=>this.enqueue(e,o,t))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??sf)){let o=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(rf,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=rf}=this.endpoint,n=Ts(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Ps(s.message);s.kind==="reply"||i?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=nf}=this.endpoint,n=Ps(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&vs(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
-    let s=performance.now(),i=sa.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Qn(o,{kind:"silent",
+    let s=performance.now(),i=ia.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Qn(o,{kind:"silent",
     afterMs:performance.now()-s});o.timer=new Xe(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(sf)?e.map(Jo).join(""):Xo(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(of)?e.map(Zo).join(""):Jo(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof q))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=W(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&sa.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(W(e)&&(t||this.subscribed&&ef.includes(String(n)))){this.options.onPush?.(e);return}let i=of(e);s&&2*++this.replied>=this.pending.length&&(this.
+    ended)return;let n=W(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&ia.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(W(e)&&(t||this.subscribed&&tf.includes(String(n)))){this.options.onPush?.(e);return}let i=af(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Qn(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Qn(t,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Xn(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=z.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
-    close(),o}function sf(r){return r.every(e=>typeof e=="string")}function Qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function of(r){
-    return typeof r!="object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:Zo(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=af(n);e.push({host:s.get("ip")??"",port:Jn(s,"port",0),state:s.get("state")??"",
-    offset:Jn(s,"offset",0),lagMs:lf(s,"lag")})}return e}function af(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Jn(r,e,t){let n=Number(r.get(e)??
-    Number.NaN);return Number.isNaN(n)?t:n}function lf(r,e){let t=Jn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function ia(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function Zn(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
+    close(),o}function of(r){return r.every(e=>typeof e=="string")}function Qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function af(r){
+    return typeof r!="object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:ea(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=lf(n);e.push({host:s.get("ip")??"",port:Jn(s,"port",0),state:s.get("state")??"",
+    offset:Jn(s,"offset",0),lagMs:cf(s,"lag")})}return e}function lf(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Jn(r,e,t){let n=Number(r.get(e)??
+    Number.NaN);return Number.isNaN(n)?t:n}function cf(r,e){let t=Jn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function oa(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function Zn(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
     endpoint)}ask(...e){return this.execute(e)}async execute(e){let t=await this.send(e);if(t.kind==="reply")return t.reply;throw this.errorFor(t,e)}send(e){return this.
     connection.send(e,this.timeoutMs)}async info(e){return Ve(String(await this.ask("INFO",e)))}close(){this.connection.close()}errorFor(e,t){return new Error(`${t.
     slice(0,2).join(" ")} failed on ${this.address}: ${Se(e)}.`)}};var be=class extends Error{},ke=class extends Error{},ft=class extends Zt{errorFor(e){return Te(e,this.address)}async errorOf(...e){let t=await this.send(e);if(t.
@@ -3409,32 +3409,32 @@ data:
     this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),await this.redis.call(e,...t)}catch(n){
     throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(2*P,e))throw new Error("connecting \
     timed out")}explained(e){let n=!tr(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(tr(n))return new ke(n.message);let s=/timed? ?out/i.
-    test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var oa=require("node:crypto");var nr="redis-sentinel:",ph=`${nr}agent:mark`,yh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,oa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
-    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ya=require("node:timers/promises");var ua=require("node:dns/promises");function cf(r){let e=ns(r),t=n=>Number(e.get(n)??-1);return{master:ss(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
+    test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var aa=require("node:crypto");var nr="redis-sentinel:",yh=`${nr}agent:mark`,hh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,aa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
+    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ha=require("node:timers/promises");var fa=require("node:dns/promises");function df(r){let e=ns(r),t=n=>Number(e.get(n)??-1);return{master:ss(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function df(r){return W(r)?r.map(e=>ss(ns(e))):[]}function uf(r){return(W(r)?r.map(ns):[]).map(t=>({...ss(t),priority:Number(
+    get("role-reported")==="slave"||void 0}}function uf(r){return W(r)?r.map(e=>ss(ns(e))):[]}function ff(r){return(W(r)?r.map(ns):[]).map(t=>({...ss(t),priority:Number(
     t.get("slave-priority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function rs(r){if(!W(r)||typeof r[0]!=
     "string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function sr(r,e,t){let n=d=>r.send(["SENTINEL",d,e],t),s=await Promise.all(
-    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...cf(o),replicas:uf(a),
-    otherSentinels:df(l)}}function ns(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function ss(r){return{id:r.
-    get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var aa=500;async function la(r,e,t){
+    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...df(o),replicas:ff(a),
+    otherSentinels:uf(l)}}function ns(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function ss(r){return{id:r.
+    get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var la=500;async function ca(r,e,t){
     let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-\
-    BY-NAME",n],l=await(t?.(i,a,aa)??Xn(o,a,aa)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=rs(l.reply);return f?
-    ff(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function ff(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
+    BY-NAME",n],l=await(t?.(i,a,la)??Xn(o,a,la)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=rs(l.reply);return f?
+    pf(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function pf(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
     1e3);if(t.kind==="reply"&&W(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${Se(t)}`}:
-    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>da(n,{...r,password:r.sentinelPassword},s=>yf(s,r.masterName)))),t=await Promise.all(fa({sentinels:e}).
-    map(n=>da(n,r,hf)));return{sentinels:e,servers:await pf(t)}}async function pf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
-    if(!r.some(t))return[...r];let n=await Promise.all(e.map(ca));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await ca(s.view.follows));
-    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ca(r){let{host:e="",port:t=0}=j(r)??{},{address:n}=await(0,ua.lookup)(e).catch(()=>({address:e}));
-    return w({host:n,port:t})}function M({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=fa(r);if(e.length===0)throw new _(
-    "the Sentinels no longer report any server addresses");return e}function fa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(w)??[]);return[...new Set([
-    ...M(r),...e])].map(j).filter(n=>n!==void 0)}async function da(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
-    s).replace(`${n}: `,"")}}}async function yf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
+    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>ua(n,{...r,password:r.sentinelPassword},s=>hf(s,r.masterName)))),t=await Promise.all(pa({sentinels:e}).
+    map(n=>ua(n,r,mf)));return{sentinels:e,servers:await yf(t)}}async function yf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    if(!r.some(t))return[...r];let n=await Promise.all(e.map(da));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await da(s.view.follows));
+    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function da(r){let{host:e="",port:t=0}=j(r)??{},{address:n}=await(0,fa.lookup)(e).catch(()=>({address:e}));
+    return w({host:n,port:t})}function M({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=pa(r);if(e.length===0)throw new _(
+    "the Sentinels no longer report any server addresses");return e}function pa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(w)??[]);return[...new Set([
+    ...M(r),...e])].map(j).filter(n=>n!==void 0)}async function ua(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
+    s).replace(`${n}: `,"")}}}async function hf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
     r,e,P),t("CKQUORUM",e)]),a=rs(er(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Te(i,r.address);return{...i,
-    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function hf(r){let[e,t]=await Promise.all([r.ask("\
+    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function mf(r){let[e,t]=await Promise.all([r.ask("\
     ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Ve(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?w({host:s,port:i}):
     "",link:a?o:"",online:Jt(l).filter(({state:f})=>n==="master"&&f==="online").map(w),goodReplicas:d===void 0?void 0:Number(d)}}function _e({flags:r}){let e=["s_do\
-    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ha=50,mf=2,gf=1e4,Sf=100,bf=`
+    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ma=50,gf=2,Sf=1e4,bf=100,kf=`
     local key, limit = KEYS[1], 256
     local function read(command, ...) return redis.call(command, key, ...) end
     local kind, length, items = read('TYPE').ok, 0, {}
@@ -3450,76 +3450,76 @@ data:
         table.sort(items)
       end
     end
-    return redis.sha1hex(cmsgpack.pack(kind, read('PEXPIRETIME'), length, items))`;async function ma({survey:r,settings:e}){let{compareKeys:t=0}=e,n=await r(),s=J(n),
-    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await V(o,a=>kf(i,a,e,t),{expected:"the same data \
+    return redis.sha1hex(cmsgpack.pack(kind, read('PEXPIRETIME'), length, items))`;async function ga({survey:r,settings:e}){let{compareKeys:t=0}=e,n=await r(),s=J(n),
+    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await V(o,a=>_f(i,a,e,t),{expected:"the same data \
     on every server",fix:"check which value is right. If it is the master's, see docs/verification.md#compare-the-data"}),`a sample of up to ${t} keys is equal on t\
-    he master and ${o.length} replicas`}async function kf(r,e,t,n){let[s,i]=[pa(r,t),pa(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of _f(o,n/2)){await Promise.
-    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await Rf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,Sf))} in database ${a} dif\
-    fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function pa(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:P};
-    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*_f(r,e){let t=ia(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
-    await r.ask("SELECT",String(s));let a=(await(n<=e?wf(r,e):Ef(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
-    0,ha)}}}async function wf(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ha));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function Ef(r,e){
-    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function Rf(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
-    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await xf(r,e,a))return a}async function xf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
-    all([ir(r,t),r.ask("PTTL",t)]);await Tf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
-    (s<0||s>=gf)}async function Tf(r,e){let t=Zn(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=Zn(
-    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ya.setTimeout)(mf)}throw new _(`${e.address} did not catch up with the master wi\
-    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",bf,"1",e)}var ga=8379;var Sa=8381;var is=6380,os=6381;var Pf="127.0.2.";function ba(r){return r.replace(/^::ffff:/,"").startsWith(Pf)}function ka(r){return r.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:vf(t("\
-    addr")),field:t}})}function vf(r){return r.replace(/:\d+$|[[\]]/g,"")}var _a="backup";var wa=20;async function Ra({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${is} for the master and ${os} for replicas`,
+    he master and ${o.length} replicas`}async function _f(r,e,t,n){let[s,i]=[ya(r,t),ya(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of wf(o,n/2)){await Promise.
+    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await xf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,bf))} in database ${a} dif\
+    fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function ya(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:P};
+    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*wf(r,e){let t=oa(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
+    await r.ask("SELECT",String(s));let a=(await(n<=e?Ef(r,e):Rf(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
+    0,ma)}}}async function Ef(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ma));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function Rf(r,e){
+    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function xf(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
+    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await Tf(r,e,a))return a}async function Tf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
+    all([ir(r,t),r.ask("PTTL",t)]);await Pf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
+    (s<0||s>=Sf)}async function Pf(r,e){let t=Zn(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=Zn(
+    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ha.setTimeout)(gf)}throw new _(`${e.address} did not catch up with the master wi\
+    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",kf,"1",e)}var Sa=8379;var ba=8381;var is=6380,os=6381;var vf="127.0.2.";function ka(r){return r.replace(/^::ffff:/,"").startsWith(vf)}function _a(r){return r.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Cf(t("\
+    addr")),field:t}})}function Cf(r){return r.replace(/:\d+$|[[\]]/g,"")}var wa="backup";var Ea=20;async function xa({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${is} for the master and ${os} for replicas`,
     fix:"wait until the rolling update to the durable profile has replaced every pod"};return await Pe(t,e,n,async s=>{let i=await sr(s,r.masterName,P);if("kind"in i)
     throw Te(i,s.address);let o=[...i.master.port===is?[]:[i.master],...i.replicas.filter(({port:a})=>a!==os)];return o.length===0?void 0:`${s.address} returns ${I(
-    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function xa({client:r,survey:e,settings:t}){let n=j(M(await e())[0]??"");if(!n)throw new _(
-    "no Sentinel returns a master");return await ie(n,t,async s=>{for(let i=0;i<wa;i++){let o=Number((await Ea(r)).get("master_repl_offset")),a=Jt(await Ea(s)).filter(
+    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function Ta({client:r,survey:e,settings:t}){let n=j(M(await e())[0]??"");if(!n)throw new _(
+    "no Sentinel returns a master");return await ie(n,t,async s=>{for(let i=0;i<Ea;i++){let o=Number((await Ra(r)).get("master_repl_offset")),a=Jt(await Ra(s)).filter(
     l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new E(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,"check that the \
-    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${wa} test reads returned only after ${t.minReplicas} of the replica\
-    s had confirmed the data`}async function Ta({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
-    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=Cf(String(await n.
-    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Cf(r){
-    let e=ka(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",_a].includes(s("user"))||s("cmd")==="\
-    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ba(n))}async function Ea(r){
-    return Ve(String(await r.ask("INFO","replication")))}function Pa(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Af=1;function Ye(r){return Pa(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Af)}var or=require("node:http");function va(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
+    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${Ea} test reads returned only after ${t.minReplicas} of the replica\
+    s had confirmed the data`}async function Pa({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
+    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=Af(String(await n.
+    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Af(r){
+    let e=_a(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",wa].includes(s("user"))||s("cmd")==="\
+    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ka(n))}async function Ra(r){
+    return Ve(String(await r.ask("INFO","replication")))}function va(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Of=1;function Ye(r){return va(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Of)}var or=require("node:http");function Ca(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
     (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function as(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
-    s)}return Buffer.concat(t).toString()}async function ze(r){return as(await ht((0,or.request)(r)))}var Ca=require("node:timers/promises"),ls=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
-    this.delayMs=Math.min(2*t,this.maxMs),await(0,Ca.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
+    s)}return Buffer.concat(t).toString()}async function ze(r){return as(await ht((0,or.request)(r)))}var Aa=require("node:timers/promises"),ls=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
+    this.delayMs=Math.min(2*t,this.maxMs),await(0,Aa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ls(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,d)}await l.wait(i)}}var Of=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=j(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
-    inel reports a master");return Ke(()=>Mf(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function Mf(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
+    a)throw f;o?.(f,d)}await l.wait(i)}}var Mf=["AgentsUnreachable","FailoverImpossible"];async function Oa({settings:r,survey:e}){let t=j(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
+    inel reports a master");return Ke(()=>If(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function If(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
     catch(o=>{throw new _(`the agent of the master ${r} does not reply: ${R(o)}`)}),{conditions:n,known:s}=Ye(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
-    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Of.includes(o));if(i.length===0)return"the other pods can repla\
+    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Mf.includes(o));if(i.length===0)return"the other pods can repla\
     ce the master";throw new E(`that the master's agent reports "${i.map(({message:o})=>o).join(" ")}"`,"that the other pods can replace the master",`start all pods\
-    , and allow traffic between them, including port ${Sa}`)}var Ma=require("node:timers/promises");var Oa={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
+    , and allow traffic between them, including port ${ba}`)}var Ia=require("node:timers/promises");var Ma={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
     nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeShared:{finding:"error",blocksStart:!0,fix:"Give each Per\
     sistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"error",blocksStart:!0,fix:"Remove `pod.runtimeClass\
     Name`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",fix:"Set `engine` to a tested version: see docs/\
     runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead of a file share: see docs/runbooks.md#redissentin\
-    elhardlinksunsupported"}};var If=2e3,Df=1e4;async function Ia({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await La(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
-     ${o.host} has no result yet`);return Na(o,a)},t={delayMs:K,timeoutMs:Df},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=$a(n);Ba(s.filter(({finding:o})=>o===
+    elhardlinksunsupported"}};var Df=2e3,Lf=1e4;async function Da({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await Na(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
+     ${o.host} has no result yet`);return $a(o,a)},t={delayMs:K,timeoutMs:Lf},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=Ba(n);qa(s.filter(({finding:o})=>o===
     "error"));for(let o of n)if(o.status==="rejected")throw o.reason;let i=`all ${r.length} pods can use their volume, runtime and engine`;return s.length===0?i:`${i}\
-    , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function Da({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Ma.setTimeout)(
-    If,void 0,{signal:n.signal});let i=r.map(async o=>Na(o,await La(o)));Ba($a(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
-    race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function La({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
-    n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function Na({host:r},{conditions:e=[]}){let t=Oa;return e.flatMap(({type:n,message:s})=>{
-    let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function $a(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function Ba(r){if(r.length!==0)throw new E(
-    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var Ua=require("node:crypto"),ja=require("node:tls");async function Fa(r){let{withPassword:e,withoutPassword:t}=await Wa(r);return await V(e,n=>cs(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function La({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Ia.setTimeout)(
+    Df,void 0,{signal:n.signal});let i=r.map(async o=>$a(o,await Na(o)));qa(Ba(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
+    race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function Na({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
+    n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function $a({host:r},{conditions:e=[]}){let t=Ma;return e.flatMap(({type:n,message:s})=>{
+    let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function Ba(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function qa(r){if(r.length!==0)throw new E(
+    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var ja=require("node:crypto"),Fa=require("node:tls");async function Ha(r){let{withPassword:e,withoutPassword:t}=await Va(r);return await V(e,n=>cs(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
     restart that pod to restore its password, and find the client that removed it"}),await V(t,n=>cs(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
-    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Va(e.length,t.length)}async function Ha(r){let{withPassword:e,withoutPassword:t}=await Wa(
-    r),n=(0,Ua.randomBytes)(16).toString("hex");return await V(e,s=>cs(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
-     if ACL LIST shows 'nopass' for its default user"}),Va(e.length,t.length)}async function Wa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
-    i=J(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Va(r,e){if(e===0)return`refus\
+    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Ga(e.length,t.length)}async function Wa(r){let{withPassword:e,withoutPassword:t}=await Va(
+    r),n=(0,ja.randomBytes)(16).toString("hex");return await V(e,s=>cs(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
+     if ACL LIST shows 'nopass' for its default user"}),Ga(e.length,t.length)}async function Va({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
+    i=J(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Ga(r,e){if(e===0)return`refus\
     ed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function cs(r,{
     settings:e},t,n){let s=await ie(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} \
-    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Lf=864e5;async function Ga({survey:r,settings:e}){let t=[...J(await r()),
-    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await V(t,async a=>{let l=await Nf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
-    Lf;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${qa(d)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
-    days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,ja.checkServerIdentity)(
+    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Nf=864e5;async function Ya({survey:r,settings:e}){let t=[...J(await r()),
+    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await V(t,async a=>{let l=await $f(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
+    Nf;return f<pr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${Ua(d)}`:void 0},{expected:`certificates that are valid for at least ${pr} more \
+    days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Fa.checkServerIdentity)(
     o,a)))throw new E(`a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`\
-    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${qa(s)}`}function Nf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
+    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${Ua(s)}`}function $f({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
     port:e,tls:t}),o=a=>s(new be(`${w({host:r,port:e})}: ${a}`));i.setTimeout(P,()=>i.destroy(new Error(pt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o(
-    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function qa(r){return new Date(r).toISOString().slice(0,10)}var Ya=require("node:timers/promises");async function za(r,e,t){let n=async s=>{for(;;){let i=await $f(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,Ya.setTimeout)(K,void 0,{signal:t})}};
+    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function Ua(r){return new Date(r).toISOString().slice(0,10)}var za=require("node:timers/promises");async function Ka(r,e,t){let n=async s=>{for(;;){let i=await Bf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,za.setTimeout)(K,void 0,{signal:t})}};
     return await V(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function $f({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
+    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function Bf({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
 immutable: true
 ---
 apiVersion: v1
@@ -3537,158 +3537,158 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-8eda5fb2
+  name: cache-verify-1825d1ce
 data:
   verify.cjs.part2: |
     t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return ie(r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l===
-    "master":l===e)?void 0:`${a.address} routes to a ${l}`})}async function Ka({survey:r}){let e=await r(),t=us(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new E(`no reply f\
-    rom ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the logs of these Sentinels, and the NetworkPolicies between them and this Job");let s=M(
-    e);if(s.length!==1)throw new E(t.map(({address:i,view:o})=>`${i} reports ${o.named}`).join(", "),"the same master from all Sentinels","wait if a failover is in \
-    progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function Qa({survey:r}){let e=us(
-    await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`th\
-    e stale Sentinel ${w(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&_e(h)!=="").map(h=>`${w(h)} ${_e(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
-    i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
-     addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new E(n.join("; "),`${e.length} different Sentinels, each of which sees the other ${e.
-    length-1} as up and has no stale entries`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");
-    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function Xa({survey:r,settings:e}){let t=us(await r()),n=t.filter(({view:i})=>i.
-    quorum!==e.quorum);if(n.length>0)throw new E(n.map(({address:i,view:o})=>`quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`run SEN\
-    TINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith(
-    "OK"));if(s.length>0)throw new E(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
-    "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
-    KQUORUM is OK`}function us(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any mo\
-    re");return e}async function Ja({survey:r,settings:e}){let t=await r(),n=Bf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address}\
-     as master, but its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...qf(t,n.address),...t.
-    sentinels.flatMap(({address:o,view:a})=>a?Uf(o,a.replicas,s):[])];if(i.length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and \
-    no other server`,`run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}\
-    , ${s} linked replicas`}function Bf(r){let[e]=M(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no\
-     Sentinel reports a master"}`);return t}function qf(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s}\
-    )`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t}\
-     is '${n.link}'`])}function Uf(r,e,t){let n=e.filter(s=>_e(s)!=="").map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.
-    length} replicas`,...n]}var ds="replicated by the verification";async function Za(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;
-    await e.ask("SET",s,ds);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.now()-o;if(Number(a)!==i)throw new E(`WAIT confirmed a write on only ${a}\
-     of the replicas within ${Ie} ms`,`${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");let d={expected:"the va\
-    lue that was just written, on each replica",fix:"check whether that replica has another master or accepts writes"};return await Pe(await tl(r),n,d,async f=>{let y=await f.
-    ask("GET",s);return y===ds?void 0:`${f.address} has ${JSON.stringify(y)}`}),`a write reached all ${i} replicas in ${l} ms`}async function el(r){let e=r.keys.name(
-    "read-only"),t=await tl(r),n={expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client t\
-    hat changed it"};return await Pe(t,r.settings,n,async s=>{let i=await s.errorOf("SET",e,ds);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replie\
-    d '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length} replicas refuse writes`}async function tl({survey:r}){let e=await r(),t=M(e);
-    return J(e).filter(n=>!t.includes(w(n)))}async function rl({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-\
-    replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each s\
-    erver`,fix:`if a rolling update is in progress, wait until it has finished. Otherwise, run ${s} on these servers, and find the client that changed the configura\
-    tion`};return await Pe(J(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.NaN);
-    if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var dr=require("node:crypto"),Cl=require("node:stream/consumers"),gt=require("node:timers/promises");var fs=require("node:crypto");function jf(r,e){return(0,fs.createHmac)("sha256",e).update(r).digest("hex")}function nl(r,e,t){return jf(`switchover ${r} ${e}`,t)}function sl(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var il="/incarnation",ol="x-signature";function Ff(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&sl(
-    n,s)<=0}function al(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Ff(r)}function ll(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
-    find((t,n)=>t?.head===n&&e(n))?.head}function cl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Hf=2e3;function dl(r,e,t,n){let{acks:s}=e,i=pl(s,t),o=cl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
+    "master":l===e)?void 0:`${a.address} routes to a ${l}`})}var us="if a rolling update is in progress, wait until it has finished. Otherwise,";async function Qa({survey:r}){let e=await r(),t=fs(e),n=e.sentinels.flatMap(
+    ({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new E(`no reply from ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the l\
+    ogs of these Sentinels, and the NetworkPolicies between them and this Job");let s=M(e);if(s.length!==1)throw new E(t.map(({address:i,view:o})=>`${i} reports ${o.
+    named}`).join(", "),"the same master from all Sentinels","wait if a failover is in progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`\
+    all ${t.length} report the master ${s[0]}`}async function Xa({survey:r}){let e=fs(await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,
+    view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`the stale Sentinel ${w(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&_e(h)!=="").map(h=>`${w(
+    h)} ${_e(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.
+    length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length} addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new E(n.
+    join("; "),`${e.length} different Sentinels, each of which sees the other ${e.length-1} as up and has no stale entries`,`${us} restart the pods of these Sentine\
+    ls one at a time, because a stale entry raises the majority that a failover needs`);return`each Sentinel sees the ${e.length-1} others as up, and has no stale e\
+    ntries`}async function Ja({survey:r,settings:e}){let t=fs(await r()),n=t.filter(({view:i})=>i.quorum!==e.quorum);if(n.length>0)throw new E(n.map(({address:i,view:o})=>`\
+    quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`${us} run SENTINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and\
+     find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith("OK"));if(s.length>0)throw new E(s.map(({address:i,view:o})=>`\
+    SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels back, because no failover is \
+    possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function fs(r){let e=r.sentinels.flatMap(({address:t,
+    view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any more");return e}async function Za({survey:r,settings:e}){let t=await r(),
+    n=qf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
+    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Uf(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?jf(o,a.replicas,s):[])];if(i.
+    length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`run cdk8s-redis-sentinel status ${e.topology}; to rem\
+    ove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function qf(r){let[e]=M(r),t=r.servers.find(
+    n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function Uf(r,e){return r.servers.
+    flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t}\
+     replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function jf(r,e,t){let n=e.filter(s=>_e(s)!=="").map(s=>`\
+    Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var ds="replicated by the verification";async function el(r){
+    let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,ds);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.
+    now()-o;if(Number(a)!==i)throw new E(`WAIT confirmed a write on only ${a} of the replicas within ${Ie} ms`,`${i}`,"find the lagging replica with INFO replicatio\
+    n on the master, and check its disk and network");let d={expected:"the value that was just written, on each replica",fix:"check whether that replica has another\
+     master or accepts writes"};return await Pe(await rl(r),n,d,async f=>{let y=await f.ask("GET",s);return y===ds?void 0:`${f.address} has ${JSON.stringify(y)}`}),
+    `a write reached all ${i} replicas in ${l} ms`}async function tl(r){let e=r.keys.name("read-only"),t=await rl(r),n={expected:"the error 'READONLY' from each rep\
+    lica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client that changed it"};return await Pe(t,r.settings,n,async s=>{let i=await s.errorOf(
+    "SET",e,ds);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length}\
+     replicas refuse writes`}async function rl({survey:r}){let e=await r(),t=M(e);return J(e).filter(n=>!t.includes(w(n)))}async function nl({survey:r,settings:e}){
+    let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.
+    map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${us} run ${s} on these servers, and find the client that changed the con\
+    figuration`};return await Pe(J(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.
+    NaN);if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var dr=require("node:crypto"),Al=require("node:stream/consumers"),gt=require("node:timers/promises");var ps=require("node:crypto");function Ff(r,e){return(0,ps.createHmac)("sha256",e).update(r).digest("hex")}function sl(r,e,t){return Ff(`switchover ${r} ${e}`,t)}function il(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ol="/incarnation",al="x-signature";function Hf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&il(
+    n,s)<=0}function ll(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Hf(r)}function cl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    find((t,n)=>t?.head===n&&e(n))?.head}function dl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Wf=2e3;function ul(r,e,t,n){let{acks:s}=e,i=yl(s,t),o=dl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
-    function ul(r,{acks:e},t,n){let s=[],i=pl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
+    function fl(r,{acks:e},t,n){let s=[],i=yl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Hf?s.push({found:`\
-    no write acknowledged in the last ${yl(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Wf?s.push({found:`\
+    no write acknowledged in the last ${hl(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
-    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function fl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
-    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${yl(s)}`],`${i} writes acknowledg\
-    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function pl(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function yl(r){return`${(r/
-    1e3).toFixed(1)} s`}var gl=require("node:timers/promises");var hl=ks(Kn(),1);var ps=50,ys=1e3,ar=class{redis;lastError="none";closed=!1;constructor(e){this.redis=new hl.Redis({...ts(e),connectTimeout:ys,sentinelCommandTimeout:ys,commandTimeout:ys,
-    disconnectTimeout:200,retryStrategy:()=>ps,sentinelRetryStrategy:()=>ps,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
+    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function pl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
+    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${hl(s)}`],`${i} writes acknowledg\
+    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function yl(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function hl(r){return`${(r/
+    1e3).toFixed(1)} s`}var Sl=require("node:timers/promises");var ml=_s(Kn(),1);var ys=50,hs=1e3,ar=class{redis;lastError="none";closed=!1;constructor(e){this.redis=new ml.Redis({...ts(e),connectTimeout:hs,sentinelCommandTimeout:hs,commandTimeout:hs,
+    disconnectTimeout:200,retryStrategy:()=>ys,sentinelRetryStrategy:()=>ys,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
     enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READONLY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=R(n)});this.
-    redis.on("end",()=>setTimeout(()=>this.reopen(),ps))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
-    closed||this.redis.connect().catch(()=>{})}};var Wf=500,Vf=1800,lr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new ar(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    redis.on("end",()=>setTimeout(()=>this.reopen(),ys))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
+    closed||this.redis.connect().catch(()=>{})}};var Vf=500,Gf=1800,lr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new ar(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
-    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/qs,1e3*n*s/js),o=performance.now();for(let a=0;!this.
-    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,gl.setTimeout)(o-performance.now())}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Vf),a=e.wait(i,Wf).catch(()=>0);try{await o;let l=performance.
+    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/Us,1e3*n*s/Fs),o=performance.now();for(let a=0;!this.
+    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Sl.setTimeout)(o-performance.now())}async writeOnce({
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Gf),a=e.wait(i,Vf).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,tr(l)?(this.refused++,this.refusal=R(l)):this.unanswered++}}},
-    ml=500,Sl=1e3;async function bl(r,e){let t=new Map;return await _l(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function kl(r,e){return _l(r,e,"UNLINK",()=>{})}async function _l(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await la(Gf(r),
-    o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],Sl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
-    new Error(Se(f))};try{for(let l=0;l<e.length;l+=ml){let d=e.slice(l,l+ml);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function Gf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=Sl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
-    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var wl=require("node:http");function El(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[ll(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var Yf=64*1024;async function Rl({host:r,port:e},t){let n=await ht((0,wl.request)({host:r,port:e,path:il,timeout:t})),s=await as(
-    n,Yf);return n.statusCode===200?JSON.parse(s):void 0}function hs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...zf(
-    r,n,e.servers-1)]}function zf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    gl=500,bl=1e3;async function kl(r,e){let t=new Map;return await wl(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
+    null)}),t}function _l(r,e){return wl(r,e,"UNLINK",()=>{})}async function wl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await ca(Yf(r),
+    o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],bl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
+    new Error(Se(f))};try{for(let l=0;l<e.length;l+=gl){let d=e.slice(l,l+gl);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
+    function Yf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=bl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
+    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var El=require("node:http");function Rl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[cl(e)??-1];a&&t(a)});Promise.
+    allSettled(n).then(()=>t(void 0))})}var zf=64*1024;async function xl({host:r,port:e},t){let n=await ht((0,El.request)({host:r,port:e,path:ol,timeout:t})),s=await as(
+    n,zf);return n.statusCode===200?JSON.parse(s):void 0}function ms(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Kf(
+    r,n,e.servers-1)]}function Kf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${I(s)})`]}function cr(r,e){let t=M(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Kf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Qf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Kf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Qf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
-    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function xl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
-    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:hs(o,r),l=o===void 0||a.length>0?a:cr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
+    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Tl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
+    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:ms(o,r),l=o===void 0||a.length>0?a:cr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
     n)/1e3).toFixed(1)} s`;if(d>=s){if(o!==void 0&&a.length===0)return o;throw new _(`not ready after ${f} (READY_TIMEOUT): ${I(a)}`)}let y=I(l);(y!==i.text||d-i.at>=
-    Ls)&&(e(`${f}: ${y}`),i={text:y,at:d}),await mt(K,s,t)}}async function Tl(r,e,t=()=>ve(r)){let n=Date.now()+_t;for(;;){let s=await t();if(Date.now()>=n||cr(s,r).
-    length===0)return s;await mt(K,n,e)}}async function mt(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function Pl(r,e,t,n){if(!r.receiving)
-    return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>M(await ve(r)).length>0,a=ws(e);for(;;){let l=await El(s.map(S=>Rl(S,P)));if(l?l.phase==="active":await o())
+    Ns)&&(e(`${f}: ${y}`),i={text:y,at:d}),await mt(K,s,t)}}async function Pl(r,e,t=()=>ve(r)){let n=Date.now()+_t;for(;;){let s=await t();if(Date.now()>=n||cr(s,r).
+    length===0)return s;await mt(K,n,e)}}async function mt(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function vl(r,e,t,n){if(!r.receiving)
+    return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>M(await ve(r)).length>0,a=Es(e);for(;;){let l=await Rl(s.map(S=>xl(S,P)));if(l?l.phase==="active":await o())
     return;let{load:d,attached:f}=l??{};if(d?.state==="failed"){let S=`a failed data load from ${d.source}: ${d.problem??"no reason was recorded"}`;throw new E(S,"a\
-     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&al(l))return"this site is a standby with a complete copy of the data. The rem\
+     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&ll(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.source} is complete. The remaining che\
     cks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Al(r,e){let t=await Xf(r,e),n=new Ge,s=new lr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Jf(
-    r,t,s);return await Zf(r,o,s,a)}finally{await s.stop(),await kl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Xf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
-    ({name:i})=>i);if(n.length>0)throw vl(`${I(n)} not healthy`,"Fix these checks first");let s=await Il(r,G.promotable,Ol(r),e);if(typeof s!="string")return s;throw vl(
-    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function vl(r,e){return new _(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function Jf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
-    began:a},f,y=async h=>{let S=await Il(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${S}`)};i.start();try{await np(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),d={...d,...await sp(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=tp(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>rp(r,o)),await y(S=>[...h(S),...Ol(r)(S)]),d={...d,healthyAt:performance.
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Ol(r,e){let t=await Jf(r,e),n=new Ge,s=new lr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Zf(
+    r,t,s);return await ep(r,o,s,a)}finally{await s.stop(),await _l(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Jf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw Cl(`${I(n)} not healthy`,"Fix these checks first");let s=await Dl(r,G.promotable,Ml(r),e);if(typeof s!="string")return s;throw Cl(
+    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function Cl(r,e){return new _(`the drill was refused, because a failover \
+    needs full redundancy: ${r}. ${e}`)}async function Zf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
+    began:a},f,y=async h=>{let S=await Dl(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${S}`)};i.start();try{await sp(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),d={...d,...await ip(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=rp(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>np(r,o)),await y(S=>[...h(S),...Ml(r)(S)]),d={...d,healthyAt:performance.
     now()},await(0,gt.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},
-    failure:f}}async function Zf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
-    acks.length} writes acknowledged, but not read back to check for losses`;try{a=await bl(r,[...a.keys()]);let f=dl(n,s,a,e.writers);t(f),l=fl(f)}catch(f){o.push(
-    `the writes could not be read back from a master: ${R(f)}`)}let d=ul(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
+    failure:f}}async function ep({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
+    acks.length} writes acknowledged, but not read back to check for losses`;try{a=await kl(r,[...a.keys()]);let f=ul(n,s,a,e.writers);t(f),l=pl(f)}catch(f){o.push(
+    `the writes could not be read back from a master: ${R(f)}`)}let d=fl(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
     l].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
-    [...o,l].join("; "));return l}var ep=1e3;function Ol(r){return e=>{let t=hs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
+    [...o,l].join("; "));return l}var tp=1e3;function Ml(r){return e=>{let t=ms(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${w(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...cr(e,r),...n,
-    ...s]}}function tp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
-    t ${r}`]}async function rp({agentPort:r},e){if(r===void 0)return[];let t={host:j(e)?.host??e,port:r},n=await Ml(t);return n?n.isStopping?[`the replacement of th\
-    e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Ml(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Il(r,e,t,n){let s=Date.
-    now()+Math.max(e,ep),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
-    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(Us,s,n)}}async function np(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
-    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function sp(r,e,t){
+    ...s]}}function rp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
+    t ${r}`]}async function np({agentPort:r},e){if(r===void 0)return[];let t={host:j(e)?.host??e,port:r},n=await Il(t);return n?n.isStopping?[`the replacement of th\
+    e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Il(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Dl(r,e,t,n){let s=Date.
+    now()+Math.max(e,tp),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
+    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(js,s,n)}}async function sp(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
+    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function ip(r,e,t){
     let{sentinels:n,servers:s}=await ve(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new _(`the switchover was refused, \
-    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:j(o)?.host??o,port:ga},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),d=(0,dr.randomUUID)(),f=performance.now();await ip(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
-    let y=await op(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
-    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function ip({topology:r,password:e="",
-    tls:t},n,s){let i=JSON.stringify(s),o=(0,dr.createHash)("sha256").update(e).digest("hex"),a={[ol]:nl(r,i,o)},l={method:"POST",path:Ds,headers:a,timeout:P},d=await ht(
-    va({...n,tls:t},l),i),f=await(0,Cl.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function op(r,e,t){let n=performance.now()+4e4;for(;performance.
-    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Ml(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
-    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Dl(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await ap(r,i,n);return a!==
-    void 0&&await lp(r,[...e,...mp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>za(r,o,n))),r.
-    drill!==void 0&&i.checked(await cp(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function ap(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
-    l=await Pl(r,e.waiting,o,a);return l!==void 0?l:(s=await xl(r,e.waiting,o,n),`${pp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
-    readiness",()=>Da(r,t,i))),s}async function lp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
-    survey:()=>(o??=Tl(r,a),o)};for(let f of e)t.checked(await dp(f,l,a));let d=await fp(l);d!==void 0&&t.checked(d),s.close()}async function cp(r,e,t,n,s){let i,o=d=>n.
-    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function dp(r,e,t){
+    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:j(o)?.host??o,port:Sa},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
+    0)),d=(0,dr.randomUUID)(),f=performance.now();await op(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
+    let y=await ap(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
+    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function op({topology:r,password:e="",
+    tls:t},n,s){let i=JSON.stringify(s),o=(0,dr.createHash)("sha256").update(e).digest("hex"),a={[al]:sl(r,i,o)},l={method:"POST",path:Ls,headers:a,timeout:P},d=await ht(
+    Ca({...n,tls:t},l),i),f=await(0,Al.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function ap(r,e,t){let n=performance.now()+4e4;for(;performance.
+    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Il(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
+    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Ll(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await lp(r,i,n);return a!==
+    void 0&&await cp(r,[...e,...gp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>Ka(r,o,n))),r.
+    drill!==void 0&&i.checked(await dp(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function lp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
+    l=await vl(r,e.waiting,o,a);return l!==void 0?l:(s=await Tl(r,e.waiting,o,n),`${yp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
+    readiness",()=>La(r,t,i))),s}async function cp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
+    survey:()=>(o??=Pl(r,a),o)};for(let f of e)t.checked(await up(f,l,a));let d=await pp(l);d!==void 0&&t.checked(d),s.close()}async function dp(r,e,t,n,s){let i,o=d=>n.
+    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Ol({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function up(r,e,t){
     return St(r.name,async()=>{let n=await Z(wt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new _(`\
-    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),up);return{name:r,
-    milliseconds:Date.now()-t,...n}}function up(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
-    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function fp({client:r,
+    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),fp);return{name:r,
+    milliseconds:Date.now()-t,...n}}function fp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
+    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function pp({client:r,
     keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;let s=await St("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>es(new yt(
-    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function pp(r){
+    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function yp(r){
     let e=M(r),t=r.servers.find(({address:n})=>n===e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas lin\
-    ked`}var yp=[{name:"sentinels",run:Ka},{name:"sentinel-mesh",run:Qa},{name:"quorum",run:Xa},{name:"servers",run:Ja},{name:"replication",run:Za},{name:"read-only",
-    run:el},{name:"no-password",run:Fa},{name:"wrong-password",run:Ha},{name:"write-safety",run:rl}],hp=[{name:"relay-addresses",run:Ra},{name:"held-replies",run:xa},
-    {name:"no-bypass",run:Ta}];function mp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...yp,...t?[{name:"failover",run:Aa}]:[],...n?[{name:"r\
-    equirements",run:Ia}]:[],...e?hp:[],...r?[{name:"certificates",run:Ga}]:[],...s?[{name:"data",run:ma}]:[]]}var Ll={healthy:0,unhealthy:1,unknown:2},gp={healthy:"\
-    ok",unhealthy:"FAIL",unknown:"?"};function Nl(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
-    return hr(gp[t],e,t==="unknown"?`unknown: ${o}`:o)}function $l(r,e="readiness"){return hr("wait",e,r)}function Bl(r){let e=t=>r.some(n=>n.verdict===t);return e(
-    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var ms=_s("verify"),ql=new Date,gs=[],Ul=new AbortController,Ss={waiting:(r,e)=>ms({event:"waiting",message:$l(r,e)}),checked:r=>{gs.push(r),ms({event:"check",message:Nl(
-    r),check:r})}};function jl(r){process.once("SIGTERM",()=>Ul.abort(new Error("the verification was terminated by SIGTERM"))),Sp(r).then(e=>process.exit(e))}async function Sp(r){
-    let e=null;try{let s=bp();s&&(e=await Dl(s,r,Ss,Ul.signal))}catch(s){Ss.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=Bl(gs),
-    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Ll[t],startedAt:ql.toISOString(),
-    milliseconds:Date.now()-ql.getTime(),master:e,checks:gs};return ms({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function bp(){try{return Hs(
-    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)Ss.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Hl="contract",Fl="written by the verification",Wl=[{name:"ping",run:Ep},{name:"get-missing",run:kp},{name:"set-get",run:_p},{name:"del-get",run:wp}];jl(Wl);
-    async function kp({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
-    async function _p({client:r,keys:e}){let t=e.toWrite(Hl);return Ce("SET",await r.ask("SET",t,Fl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Fl),Ce(
-    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function wp({client:r,keys:e}){let t=e.toWrite(
-    Hl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
-    ll"}async function Ep({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
+    ked`}var hp=[{name:"sentinels",run:Qa},{name:"sentinel-mesh",run:Xa},{name:"quorum",run:Ja},{name:"servers",run:Za},{name:"replication",run:el},{name:"read-only",
+    run:tl},{name:"no-password",run:Ha},{name:"wrong-password",run:Wa},{name:"write-safety",run:nl}],mp=[{name:"relay-addresses",run:xa},{name:"held-replies",run:Ta},
+    {name:"no-bypass",run:Pa}];function gp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...hp,...t?[{name:"failover",run:Oa}]:[],...n?[{name:"r\
+    equirements",run:Da}]:[],...e?mp:[],...r?[{name:"certificates",run:Ya}]:[],...s?[{name:"data",run:ga}]:[]]}var Nl={healthy:0,unhealthy:1,unknown:2},Sp={healthy:"\
+    ok",unhealthy:"FAIL",unknown:"?"};function $l(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
+    return hr(Sp[t],e,t==="unknown"?`unknown: ${o}`:o)}function Bl(r,e="readiness"){return hr("wait",e,r)}function ql(r){let e=t=>r.some(n=>n.verdict===t);return e(
+    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var gs=ws("verify"),Ul=new Date,Ss=[],jl=new AbortController,bs={waiting:(r,e)=>gs({event:"waiting",message:Bl(r,e)}),checked:r=>{Ss.push(r),gs({event:"check",message:$l(
+    r),check:r})}};function Fl(r){process.once("SIGTERM",()=>jl.abort(new Error("the verification was terminated by SIGTERM"))),bp(r).then(e=>process.exit(e))}async function bp(r){
+    let e=null;try{let s=kp();s&&(e=await Ll(s,r,bs,jl.signal))}catch(s){bs.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=ql(Ss),
+    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Nl[t],startedAt:Ul.toISOString(),
+    milliseconds:Date.now()-Ul.getTime(),master:e,checks:Ss};return gs({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function kp(){try{return Ws(
+    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)bs.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Wl="contract",Hl="written by the verification",Vl=[{name:"ping",run:Rp},{name:"get-missing",run:_p},{name:"set-get",run:wp},{name:"del-get",run:Ep}];Fl(Vl);
+    async function _p({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
+    async function wp({client:r,keys:e}){let t=e.toWrite(Wl);return Ce("SET",await r.ask("SET",t,Hl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Hl),Ce(
+    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Ep({client:r,keys:e}){let t=e.toWrite(
+    Wl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
+    ll"}async function Rp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
      ms (found and connected in ${t-e} ms)`}function Ce(r,e,t){if(e!==t)throw new E(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),"check for a renamed comm\
     and, or for another client that writes the same keys")}0&&(module.exports={BASIC_CHECKS});
     // This file contains the following third-party packages.

@@ -632,10 +632,10 @@ metadata:
       ConfigMap/company-agent-c4241e39
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
-      ConfigMap/company-verify-7c42efe0
-      ConfigMap/company-verify-8eda5fb2
+      ConfigMap/company-verify-2e47dbf2
+      ConfigMap/company-verify-1825d1ce
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-9ec18732
+      Job.batch/company-verify-72342a0c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-9ec18732
+  name: company-verify-72342a0c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1418,9 +1418,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-7c42efe0
+                  name: company-verify-2e47dbf2
               - configMap:
-                  name: company-verify-8eda5fb2
+                  name: company-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

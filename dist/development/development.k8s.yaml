@@ -499,9 +499,9 @@ metadata:
       ConfigMap/development-agent-99b45682
       ConfigMap/development-agent-c4241e39
       ConfigMap/development-config-826b169d
-      ConfigMap/development-verify-7c42efe0
-      ConfigMap/development-verify-8eda5fb2
-      Job.batch/development-verify-8f7130ad
+      ConfigMap/development-verify-2e47dbf2
+      ConfigMap/development-verify-1825d1ce
+      Job.batch/development-verify-3ab97f3b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-8f7130ad
+  name: development-verify-3ab97f3b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1217,9 +1217,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-7c42efe0
+                  name: development-verify-2e47dbf2
               - configMap:
-                  name: development-verify-8eda5fb2
+                  name: development-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

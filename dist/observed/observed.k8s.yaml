@@ -557,9 +557,9 @@ metadata:
       ConfigMap/observed-agent-c4241e39
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-7c42efe0
-      ConfigMap/observed-verify-8eda5fb2
-      Job.batch/observed-verify-2044d978
+      ConfigMap/observed-verify-2e47dbf2
+      ConfigMap/observed-verify-1825d1ce
+      Job.batch/observed-verify-d48ea0d6
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-2044d978
+  name: observed-verify-d48ea0d6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4809,9 +4809,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-7c42efe0
+                  name: observed-verify-2e47dbf2
               - configMap:
-                  name: observed-verify-8eda5fb2
+                  name: observed-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

@@ -512,9 +512,9 @@ metadata:
       ConfigMap/production-agent-99b45682
       ConfigMap/production-agent-c4241e39
       ConfigMap/production-config-06ccc8f1
-      ConfigMap/production-verify-7c42efe0
-      ConfigMap/production-verify-8eda5fb2
-      Job.batch/production-verify-48befcb8
+      ConfigMap/production-verify-2e47dbf2
+      ConfigMap/production-verify-1825d1ce
+      Job.batch/production-verify-db33656c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-48befcb8
+  name: production-verify-db33656c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1238,9 +1238,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-7c42efe0
+                  name: production-verify-2e47dbf2
               - configMap:
-                  name: production-verify-8eda5fb2
+                  name: production-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

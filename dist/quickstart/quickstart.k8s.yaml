@@ -615,10 +615,10 @@ metadata:
       ConfigMap/quickstart-agent-c4241e39
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
-      ConfigMap/quickstart-verify-7c42efe0
-      ConfigMap/quickstart-verify-8eda5fb2
+      ConfigMap/quickstart-verify-2e47dbf2
+      ConfigMap/quickstart-verify-1825d1ce
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-5c2a16d8
+      Job.batch/quickstart-verify-0583ee24
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-5c2a16d8
+  name: quickstart-verify-0583ee24
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1366,9 +1366,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-7c42efe0
+                  name: quickstart-verify-2e47dbf2
               - configMap:
-                  name: quickstart-verify-8eda5fb2
+                  name: quickstart-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

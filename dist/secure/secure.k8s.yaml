@@ -549,9 +549,9 @@ metadata:
       ConfigMap/secure-agent-99b45682
       ConfigMap/secure-agent-c4241e39
       ConfigMap/secure-config-96a3e539
-      ConfigMap/secure-verify-7c42efe0
-      ConfigMap/secure-verify-8eda5fb2
-      Job.batch/secure-verify-9697629c
+      ConfigMap/secure-verify-2e47dbf2
+      ConfigMap/secure-verify-1825d1ce
+      Job.batch/secure-verify-cde9ab2c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-9697629c
+  name: secure-verify-cde9ab2c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1403,9 +1403,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-7c42efe0
+                  name: secure-verify-2e47dbf2
               - configMap:
-                  name: secure-verify-8eda5fb2
+                  name: secure-verify-1825d1ce
         - name: password
           secret:
             defaultMode: 288

@@ -6,6 +6,9 @@ import { checkEachConnection } from './connection.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
 import { downFlags, knownServers, mastersOf, type SentinelReplies, type Survey } from './survey.js';
 
+/** The Job starts together with a rolling update, during which pods restart and have different settings. */
+const UNLESS_UPDATING = 'if a rolling update is in progress, wait until it has finished. Otherwise,';
+
 // Checks of the Sentinels' view of the master and of each other.
 
 type RespondingSentinel = { readonly address: string; readonly view: SentinelReplies };
@@ -58,7 +61,7 @@ export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
     throw new Unhealthy(
       problems.join('; '),
       `${answered.length} different Sentinels, each of which sees the other ${answered.length - 1} as up and has no stale entries`,
-      'restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs',
+      `${UNLESS_UPDATING} restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs`,
     );
   }
   return `each Sentinel sees the ${answered.length - 1} others as up, and has no stale entries`;
@@ -72,7 +75,7 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
     throw new Unhealthy(
       different.map(({ address, view }) => `quorum ${view.quorum} on ${address}`).join(', '),
       `quorum ${settings.quorum} on each Sentinel`,
-      `run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed the quorum`,
+      `${UNLESS_UPDATING} run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed the quorum`,
     );
   }
   const unreachable = answered.filter(({ view }) => !view.ckquorumReply.startsWith('OK'));
@@ -218,7 +221,7 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
 
   const remedy = {
     expected: `${text} on each server`,
-    fix: `if a rolling update is in progress, wait until it has finished. Otherwise, run ${commands} on these servers, and find the client that changed the configuration`,
+    fix: `${UNLESS_UPDATING} run ${commands} on these servers, and find the client that changed the configuration`,
   };
   await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
     const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));

@@ -60,6 +60,7 @@ describe('the program exits with 1 when', () => {
     expect(line(outcome, 'quorum')).toMatch(
       /^FAIL {2}quorum {9}found quorum 1 on 127\.17\.2\.3:26379; expected quorum 2/,
     );
+    expect(line(outcome, 'quorum')).toContain('to fix: if a rolling update is in progress, wait');
   });
 
   test('a replica accepts writes, and removes its test key there', async () => {
@@ -189,6 +190,7 @@ describe('with a permanent fault,', () => {
     expect(line(outcome, 'sentinel-mesh')).toContain(
       `127.17.2.1:26379 sees the stale Sentinel 127.17.2.99:26379 (id ${id})`,
     );
+    expect(line(outcome, 'sentinel-mesh')).toContain('to fix: if a rolling update is in progress, wait');
   });
 
   test('an unexpected extra server gives exit code 1', async () => {
