@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { LOST_IN_FLIGHT, type MasterFault, POD_DELETED, SIGKILL, underLoad } from './support/faults.js';
@@ -19,43 +19,31 @@ const cases: readonly Case[] = [
   { name: 'dist/development', manifest: async () => RenderedTopology.of('development'), faults: [] },
 ];
 
-const deployments = new Map<string, Deployment>();
-const deploymentOf = (name: string): Deployment => {
-  const deployment = deployments.get(name);
-  if (!deployment) throw new Error(`${name}: its namespace could not be set up`);
-  return deployment;
-};
+describe.each(cases)('$name', { sequential: true }, ({ manifest, faults }) => {
+  let deployment: Deployment;
 
-beforeAll(async () => {
-  for (const [index, { name, manifest }] of cases.entries()) {
-    deployments.set(name, await Deployment.create(await manifest(), `engine-${index}`));
-  }
-});
+  // Only one case is deployed at a time, because the cluster has no room for three client pods.
+  beforeAll(async () => {
+    const rendered = await manifest();
+    deployment = await Deployment.create(rendered, `engine-${rendered.name}`);
+    return () => deployment.delete();
+  });
 
-afterAll(async () => {
-  for (const deployment of deployments.values()) await deployment.delete();
-});
-
-describe.each(cases)('$name', { sequential: true }, ({ name, faults }) => {
-  it('starts and passes its verification', () => {
-    const deployment = deploymentOf(name);
-    return withDiagnostics([deployment], async () => {
+  it('starts and passes its verification', () =>
+    withDiagnostics([deployment], async () => {
       await startTimed(deployment, 'in the order of the file');
       await deployment.client.start();
       await deployment.healthy(30);
-    });
-  });
+    }));
 
   for (const fault of faults) {
-    it(`loses no confirmed write when its master has a fault: ${fault.name}`, () => {
-      const deployment = deploymentOf(name);
-      return withDiagnostics([deployment], async () => {
+    it(`loses no confirmed write when its master has a fault: ${fault.name}`, () =>
+      withDiagnostics([deployment], async () => {
         const { report, lostEach, masters } = await underLoad(deployment, fault);
         expect(report.lostConfirmed).toEqual([]);
         expect(Math.max(...lostEach)).toBeLessThanOrEqual(fault === SIGKILL ? LOST_IN_FLIGHT : 0);
         expect(report.acknowledged).toBeGreaterThan(0);
         expect(masters).toHaveLength(2);
-      });
-    });
+      }));
   }
 });
