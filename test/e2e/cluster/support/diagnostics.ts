@@ -13,6 +13,8 @@ export async function withDiagnostics<T>(deployments: readonly Deployment[], par
     return await part();
   } catch (error) {
     const folders = await Promise.all(deployments.map((deployment) => collect(deployment)));
+    // Vitest prints the errors only at the end, so an interrupted run would lose them.
+    for (const folder of folders) writeFileSync(join(folder, 'error.txt'), `${(error as Error).stack}\n`);
     (error as Error).message += `\n(pods, events and logs: ${folders.join(' ')})`;
     throw error;
   }
