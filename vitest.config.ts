@@ -137,7 +137,8 @@ function localSuite(...tiers: Tier[]): TestUserConfig {
   // Tests with real servers wait for timeouts, so several share a CPU. They run before the CPU-bound tests.
   // Most quick tests run a whole topology under load, and two of them saturate a CPU. With four, the agents' polling
   // starved the tests until they missed their deadlines, and the run took longer too (152 s instead of 118 s).
-  const workersPerCpu = tiers.every((tier) => tier === 'quick') ? 2 : 4;
+  // The long tests are similar: with four, the load average was 25 on two CPUs.
+  const workersPerCpu = tiers.includes('slow') && !hasLongTests ? 4 : 2;
   const waiting = { ...common, maxWorkers: workersPerCpu * availableParallelism() };
   return {
     globalSetup: 'test/support/global-setup.ts',
