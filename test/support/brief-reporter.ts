@@ -14,7 +14,11 @@ export default class BriefReporter extends DefaultReporter {
   }
 
   protected override printTestCase(fileState: TestModuleState, test: TestCase): void {
-    if (test.result().state === 'failed') super.printTestCase(fileState, test);
+    const { state, errors } = test.result();
+    if (state !== 'failed') return;
+    super.printTestCase(fileState, test);
+    // Vitest prints the errors only at the end, so an interrupted run would lose them.
+    for (const { message } of errors) this.log(`       ${message.split('\n', 1)}`);
   }
 
   override onTestRunEnd(...run: Parameters<DefaultReporter['onTestRunEnd']>): void {
