@@ -476,8 +476,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-afc6613d
-      ConfigMap/application-agent-99b45682
+      ConfigMap/application-agent-c10cad30
+      ConfigMap/application-agent-ae570eb9
       ConfigMap/application-agent-c4241e39
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -851,9 +851,9 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-afc6613d
+                  name: application-agent-c10cad30
               - configMap:
-                  name: application-agent-99b45682
+                  name: application-agent-ae570eb9
               - configMap:
                   name: application-agent-c4241e39
         - name: auth

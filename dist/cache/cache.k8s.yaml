@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-afc6613d
-      ConfigMap/cache-agent-99b45682
+      ConfigMap/cache-agent-c10cad30
+      ConfigMap/cache-agent-ae570eb9
       ConfigMap/cache-agent-c4241e39
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-2e47dbf2
       ConfigMap/cache-verify-1825d1ce
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-d9493360
+      Job.batch/cache-verify-415d0ae3
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,9 +991,9 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-afc6613d
+                  name: cache-agent-c10cad30
               - configMap:
-                  name: cache-agent-99b45682
+                  name: cache-agent-ae570eb9
               - configMap:
                   name: cache-agent-c4241e39
         - name: auth
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-d9493360
+  name: cache-verify-415d0ae3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-0eed117d
+        redis-sentinel.cdk8s.io/verifies: cache-eab1249b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-afc6613d
-      ConfigMap/company-agent-99b45682
+      ConfigMap/company-agent-c10cad30
+      ConfigMap/company-agent-ae570eb9
       ConfigMap/company-agent-c4241e39
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-2e47dbf2
       ConfigMap/company-verify-1825d1ce
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-72342a0c
+      Job.batch/company-verify-f4459902
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,9 +1038,9 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-afc6613d
+                  name: company-agent-c10cad30
               - configMap:
-                  name: company-agent-99b45682
+                  name: company-agent-ae570eb9
               - configMap:
                   name: company-agent-c4241e39
         - name: auth
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-72342a0c
+  name: company-verify-f4459902
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-114b4624
+        redis-sentinel.cdk8s.io/verifies: company-6d5ada0e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-afc6613d
-      ConfigMap/development-agent-99b45682
+      ConfigMap/development-agent-c10cad30
+      ConfigMap/development-agent-ae570eb9
       ConfigMap/development-agent-c4241e39
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-2e47dbf2
       ConfigMap/development-verify-1825d1ce
-      Job.batch/development-verify-3ab97f3b
+      Job.batch/development-verify-58271226
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,9 +877,9 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-afc6613d
+                  name: development-agent-c10cad30
               - configMap:
-                  name: development-agent-99b45682
+                  name: development-agent-ae570eb9
               - configMap:
                   name: development-agent-c4241e39
         - name: auth
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-3ab97f3b
+  name: development-verify-58271226
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-7610601f
+        redis-sentinel.cdk8s.io/verifies: development-89ba6088
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

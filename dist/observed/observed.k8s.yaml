@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-afc6613d
-      ConfigMap/observed-agent-99b45682
+      ConfigMap/observed-agent-c10cad30
+      ConfigMap/observed-agent-ae570eb9
       ConfigMap/observed-agent-c4241e39
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-2e47dbf2
       ConfigMap/observed-verify-1825d1ce
-      Job.batch/observed-verify-d48ea0d6
+      Job.batch/observed-verify-a385f0c0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,9 +980,9 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-afc6613d
+                  name: observed-agent-c10cad30
               - configMap:
-                  name: observed-agent-99b45682
+                  name: observed-agent-ae570eb9
               - configMap:
                   name: observed-agent-c4241e39
         - name: auth
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-d48ea0d6
+  name: observed-verify-a385f0c0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-fa35e515 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-86dc68a1 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-afc6613d
-      ConfigMap/production-agent-99b45682
+      ConfigMap/production-agent-c10cad30
+      ConfigMap/production-agent-ae570eb9
       ConfigMap/production-agent-c4241e39
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-2e47dbf2
       ConfigMap/production-verify-1825d1ce
-      Job.batch/production-verify-db33656c
+      Job.batch/production-verify-9a0211c1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,9 +888,9 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-afc6613d
+                  name: production-agent-c10cad30
               - configMap:
-                  name: production-agent-99b45682
+                  name: production-agent-ae570eb9
               - configMap:
                   name: production-agent-c4241e39
         - name: auth
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-db33656c
+  name: production-verify-9a0211c1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-931acc44
+        redis-sentinel.cdk8s.io/verifies: production-d66cc481
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

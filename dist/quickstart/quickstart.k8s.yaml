@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-afc6613d
-      ConfigMap/quickstart-agent-99b45682
+      ConfigMap/quickstart-agent-c10cad30
+      ConfigMap/quickstart-agent-ae570eb9
       ConfigMap/quickstart-agent-c4241e39
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-2e47dbf2
       ConfigMap/quickstart-verify-1825d1ce
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-0583ee24
+      Job.batch/quickstart-verify-4bc39e24
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,9 +997,9 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-afc6613d
+                  name: quickstart-agent-c10cad30
               - configMap:
-                  name: quickstart-agent-99b45682
+                  name: quickstart-agent-ae570eb9
               - configMap:
                   name: quickstart-agent-c4241e39
         - name: auth
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-0583ee24
+  name: quickstart-verify-4bc39e24
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-f1046a2f
+        redis-sentinel.cdk8s.io/verifies: quickstart-4309d115
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

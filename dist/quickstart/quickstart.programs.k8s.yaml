@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-afc6613d
+  name: quickstart-agent-c10cad30
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program d375ff5d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f45d6726, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1103,7 +1103,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-99b45682
+  name: quickstart-agent-ae570eb9
 data:
   agent.cjs.part2: |
     length),c=D(t,i),l=v=>({...m(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ns(t,i))return m({...e,outcome:"failed"},"a Sentinel is\
@@ -1172,8 +1172,8 @@ data:
     es. ${sn}`;if(c.length===0||o-l>=r.whenAbandonedAfter)return;let b=x=>`${x}. Another server can be promoted after ${r.whenAbandonedAfter/1e3} s`,A=d.position.epoch>
     0,v=f.reduce((x,{term:yt})=>yt.epoch>x.epoch?yt:x,d.term);if(A&&c.includes(v.master??-1)&&!(r.holdsReplies&&v.isWritable))return b(`the last master, server ${v.
     master}, is not back`);if(n)return;let E=`${me(c)} may have newer data`,k=Math.min(P(r.servers.length),r.hasSentinel?1/0:u.length);return h&&u.some(({term:x})=>x.
-    lineage!==void 0)&&f.length<k?b(f.length<u.length?`a volume is new, and ${E}`:E):A&&M(t)&&d.term.isWritable&&!$c(t,d)?b(E):void 0}function $c(t,{address:e,position:n}){
-    let{master:r}=D(t,t.now-j);return r===e&&n.wasMaster===!0&&n.repair!=="shortened"}var dy=2e3,qA=3e3;function Hi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=QA(e),i=zA(t,s,o);if(i)return i;let a=GA(t,e)?oy(o,[s,...r]):o,d=Math.max(n.servers.length,
+    lineage!==void 0)&&f.length<k?b(f.length<u.length?`a volume is new, and ${E}`:E):h&&A&&v.epoch>d.term.epoch||A&&M(t)&&d.term.isWritable&&!$c(t,d)?b(E):void 0}function $c(t,{
+    address:e,position:n}){let{master:r}=D(t,t.now-j);return r===e&&n.wasMaster===!0&&n.repair!=="shortened"}var dy=2e3,qA=3e3;function Hi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=QA(e),i=zA(t,s,o);if(i)return i;let a=GA(t,e)?oy(o,[s,...r]):o,d=Math.max(n.servers.length,
     ...yr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),l=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[u]=a;
     if(!u)return Rn(c);let p=c.filter(b=>!(Tt(u)&&JA(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},h=XA(t,f);if(h)return h;let y=eM(t,f),S=Tt(
     u)?void 0:iy(t,f,y);return S?{waitsFor:S}:y?YA(f):KA(t,f)}function GA(t,{own:e,since:n}){let r=e.term.master===e.ordinal?e:L(t,e.term.master),s=r!==void 0&&r.server!==

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-afc6613d
-      ConfigMap/secure-agent-99b45682
+      ConfigMap/secure-agent-c10cad30
+      ConfigMap/secure-agent-ae570eb9
       ConfigMap/secure-agent-c4241e39
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-2e47dbf2
       ConfigMap/secure-verify-1825d1ce
-      Job.batch/secure-verify-cde9ab2c
+      Job.batch/secure-verify-47762263
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,9 +1010,9 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-afc6613d
+                  name: secure-agent-c10cad30
               - configMap:
-                  name: secure-agent-99b45682
+                  name: secure-agent-ae570eb9
               - configMap:
                   name: secure-agent-c4241e39
         - name: auth
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-cde9ab2c
+  name: secure-verify-47762263
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-3d2ced2c
+        redis-sentinel.cdk8s.io/verifies: secure-2b53c9d7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

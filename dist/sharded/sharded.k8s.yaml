@@ -474,8 +474,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-afc6613d
-      ConfigMap/shard-a-agent-99b45682
+      ConfigMap/shard-a-agent-c10cad30
+      ConfigMap/shard-a-agent-ae570eb9
       ConfigMap/shard-a-agent-c4241e39
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -848,9 +848,9 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-afc6613d
+                  name: shard-a-agent-c10cad30
               - configMap:
-                  name: shard-a-agent-99b45682
+                  name: shard-a-agent-ae570eb9
               - configMap:
                   name: shard-a-agent-c4241e39
         - name: auth
@@ -1484,8 +1484,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-afc6613d
-      ConfigMap/shard-b-agent-99b45682
+      ConfigMap/shard-b-agent-c10cad30
+      ConfigMap/shard-b-agent-ae570eb9
       ConfigMap/shard-b-agent-c4241e39
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -1858,9 +1858,9 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-afc6613d
+                  name: shard-b-agent-c10cad30
               - configMap:
-                  name: shard-b-agent-99b45682
+                  name: shard-b-agent-ae570eb9
               - configMap:
                   name: shard-b-agent-c4241e39
         - name: auth
@@ -2494,8 +2494,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-afc6613d
-      ConfigMap/shard-c-agent-99b45682
+      ConfigMap/shard-c-agent-c10cad30
+      ConfigMap/shard-c-agent-ae570eb9
       ConfigMap/shard-c-agent-c4241e39
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -2868,9 +2868,9 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-afc6613d
+                  name: shard-c-agent-c10cad30
               - configMap:
-                  name: shard-c-agent-99b45682
+                  name: shard-c-agent-ae570eb9
               - configMap:
                   name: shard-c-agent-c4241e39
         - name: auth

@@ -32,6 +32,7 @@ interface Outage {
  * | Not `durable`: the last master is missing | Wait, because only that server has the unconfirmed writes |
  * | `strict` and `durable` | Continue, because the choice needs a proof |
  * | Not `cache`: no majority of the servers reports a volume of this data set | Wait, because a missing server may have been elected |
+ * | Not `cache`: a volume has recorded a later master than the best server's volume has | Wait, because a missing server may have that master's writes |
  * | The best server is not the last master, or its file has lost writes | Wait, because a missing server may have more writes |
  */
 export function whyWaitAfterOutage(observed: ObservedState, outage: Outage, needsProof: boolean): string | undefined {
@@ -62,6 +63,8 @@ export function whyWaitAfterOutage(observed: ObservedState, outage: Outage, need
   const required = Math.min(majority(plan.servers.length), plan.hasSentinel ? Infinity : reports.length);
   if (protectsData && reports.some(({ term }) => term.lineage !== undefined) && witnesses.length < required)
     return wait(witnesses.length < reports.length ? `a volume is new, and ${mayBeNewer}` : mayBeNewer);
+  // Invariant: a volume's record of a later term outranks the Sentinels, whose state can be as old as that of `best`.
+  if (protectsData && hasData && last.epoch > best.term.epoch) return wait(mayBeNewer);
   // If the topology has just become writable, the election of its head has already waited.
   const needsLastMaster = hasData && isWritable(observed) && best.term.isWritable;
   return needsLastMaster && !isIntactLastMaster(observed, best) ? wait(mayBeNewer) : undefined;

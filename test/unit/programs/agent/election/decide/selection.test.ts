@@ -106,6 +106,32 @@ it.each<[string, Partial<Election>, string]>([
   expect(outcomeOf(false, election)).toMatch(outcome);
 });
 
+it.each<[string, Partial<AgentReport>, Partial<Election>, string]>([
+  ['waits while that volume is being checked', { server: 'down' }, {}, 'server 2 may have newer data'],
+  ['waits for a slow promise', { server: 'stopped' }, { afterMs: 5000 }, 'server 2 may have newer data'],
+  ['stops waiting', { server: 'down' }, LATE, 'guesses 1'],
+])(
+  'a former master with outdated Sentinels, whose successor is known to one volume, %s',
+  (_, witness, rest, outcome) => {
+    const election = {
+      promised: [WIPED, fileAt(4, 20, { wasMaster: true }), NONE],
+      agents: { 0: { term: termOf(5, undefined) }, 1: { term: termOf(4, 1) }, 2: witness },
+      reportedMaster: 's1',
+      ...rest,
+    };
+    expect(outcomeOf(false, election)).toMatch(outcome);
+  },
+);
+
+it('a volume that has missed the promotion of a standby waits for one that has a later term', () => {
+  const agents = {
+    0: { term: termOf(5, undefined) },
+    1: { term: termOf(4, 0, { isWritable: false }) },
+    2: { server: 'down' as const },
+  };
+  expect(outcomeOf(false, { promised: [WIPED, fileAt(4, 20), NONE], agents })).toMatch('server 2 may have newer data');
+});
+
 it('the agent of a new volume waits like that of the restarted master', () => {
   const agents = { 0: {}, 1: { term: termOf(5, undefined, { lineage: undefined }) } };
   expect(outcomeOf(false, { promised: [MASTER_FILE, WIPED], agents })).toMatch('a volume is new');
