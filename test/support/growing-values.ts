@@ -17,6 +17,13 @@ const WRITE_SCRIPT = `local value = string.rep('x', ARGV[2])
   local last = redis.pcall('INCRBY', ARGV[1], ${BATCH_KEYS})
   if type(last) ~= 'number' then return end
   for i = last - ${BATCH_KEYS - 1}, last do redis.pcall('SET', ARGV[1] .. ':' .. i, value) end`;
+const TOUCH_RANGE_KEYS = 5000;
+/**
+ * Touches every tenth key of the next range of small keys, with the offset `ARGV[1]`. One script for all keys can exceed
+ * `busy-reply-threshold` on a busy machine, and redis-benchmark would exit at the first BUSY error.
+ */
+const TOUCH_SCRIPT = `local start = redis.call('INCRBY', 'touched', ${TOUCH_RANGE_KEYS}) % ${SMALL_KEYS}
+  for i = start + ARGV[1], start + ${TOUCH_RANGE_KEYS - 1}, 10 do redis.call('TOUCH', 'small:' .. i) end`;
 
 export interface Growth {
   /** How many times larger the new values are. */
@@ -63,5 +70,5 @@ export async function growValues(run: RunClient, { factor, hasHotKeys }: Growth)
 
 /** Marks every tenth small key as recently used, beginning with the key `first`. */
 function touchTenth(run: RunClient, first: number): Promise<unknown> {
-  return run('cli', ['EVAL', `for i = ${first}, ${SMALL_KEYS}, 10 do redis.call('TOUCH', 'small:' .. i) end`, '0']);
+  return run('cli', ['-r', `${SMALL_KEYS / TOUCH_RANGE_KEYS}`, 'EVAL', TOUCH_SCRIPT, '0', `${first}`]);
 }
