@@ -13,13 +13,16 @@ import {
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
 export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
 
+/** A busy test process can reuse an idle connection that the agent has already closed, which would fail the request. */
+const NO_KEEP_ALIVE = { connection: 'close' };
+
 function urlOf({ endpoints }: Rehearsal, pod: string): string {
   return `http://${endpoints.addressOf(pod)}:${endpoints.agentPort}${INCARNATION_PATH}`;
 }
 
 /** The status of a pod's agent. Rejects while the agent is starting. */
 export async function incarnationOf(rehearsal: Rehearsal, pod = 'cache-0'): Promise<IncarnationStatus> {
-  return (await (await fetch(urlOf(rehearsal, pod))).json()) as IncarnationStatus;
+  return (await (await fetch(urlOf(rehearsal, pod), { headers: NO_KEEP_ALIVE })).json()) as IncarnationStatus;
 }
 
 /** Waits until a read-only topology has elected a head, and returns the name of that pod. */
@@ -51,7 +54,7 @@ export async function sendOrder(
 ): Promise<{ readonly code: number } & Partial<OrderReply>> {
   const { id, nonce } = await incarnationOf(rehearsal, pod);
   const body = JSON.stringify({ id, nonce, ...order });
-  const headers = { [SIGNATURE_HEADER]: signOrder(body, password) };
+  const headers = { ...NO_KEEP_ALIVE, [SIGNATURE_HEADER]: signOrder(body, password) };
   const response = await fetch(urlOf(rehearsal, pod), { method: 'POST', body, headers });
   const isJson = response.headers.get('content-type') === 'application/json';
   return { code: response.status, ...(isJson && ((await response.json()) as OrderReply)) };
