@@ -15,7 +15,7 @@ import { untilStored } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { repeatDuringTest } from './support/repeat.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
-import { appendOnlyFile, cut, keptFolders, onVolume } from './support/volume.js';
+import { appendOnlyFile, cut, keptFolders, onVolume, untilOnDisk } from './support/volume.js';
 import { type VolumeState, VolumeStates } from './support/volume-states.js';
 
 const TIMEOUT = { timeout: 240_000 };
@@ -235,6 +235,8 @@ it.each([
 ])('restores the snapshot of a planned stop if every AOF is damaged afterwards: %s', TIMEOUT, async (_, profile) => {
   const { rehearsal, master } = await healthyRehearsal({ profile });
   const recover = (...options: string[]) => commandFor(rehearsal).run(['recover', 'cache', ...options]);
+  // A replica saves no snapshot if it stops right after its first sync.
+  await untilOnDisk(rehearsal);
   await rehearsal.view.redis(master, 'EVAL', "for i = 1, 1000 do redis.call('SET', i, i) end", '0');
   await expect.poll(() => keysOnServers(rehearsal), { timeout: 30_000 }).toEqual([1000, 1000, 1000]);
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;

@@ -15,7 +15,7 @@ import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle } from './support/volume.js';
+import { appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle, untilOnDisk } from './support/volume.js';
 
 const TIMEOUT_MS = 180_000;
 const LONG = { timeout: TIMEOUT_MS };
@@ -37,16 +37,6 @@ async function started(props: RedisSentinelProps = STRICT, mebibytes = 0) {
 
 async function writeFiller(rehearsal: Rehearsal, master: string, mebibytes: number): Promise<void> {
   for (let key = 0; key < mebibytes; key++) await rehearsal.view.redis(master, 'SET', `filler:${key}`, 'x'.repeat(MIB));
-}
-
-async function untilOnDisk(rehearsal: Rehearsal, pods = rehearsal.servers): Promise<void> {
-  for (const pod of pods) {
-    await rehearsal.until(async () => {
-      const info = await rehearsal.view.info(pod, 'persistence');
-      const isWritten = info.aof_enabled === '1' && info.aof_rewrite_in_progress === '0';
-      return isWritten && !existsSync(onVolume(rehearsal, pod, 'redis.outdated'));
-    }, `${pod} does not write its AOF`);
-  }
 }
 
 async function fullSyncs(rehearsal: Rehearsal, master: string): Promise<number> {

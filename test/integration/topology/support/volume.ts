@@ -92,3 +92,14 @@ export function mountSmall(folder: string, size: string): void {
   // Unmount lazily, because the server may still have files open.
   onTestFinished(() => void execFileSync('umount', ['--lazy', folder]));
 }
+
+/** Waits until these servers have written their AOF after a sync, and no agent has marked that file as outdated. */
+export async function untilOnDisk(rehearsal: Rehearsal, pods = rehearsal.servers): Promise<void> {
+  for (const pod of pods) {
+    await rehearsal.until(async () => {
+      const info = await rehearsal.view.info(pod, 'persistence');
+      const isWritten = info.aof_enabled === '1' && info.aof_rewrite_in_progress === '0';
+      return isWritten && !existsSync(onVolume(rehearsal, pod, 'redis.outdated'));
+    }, `${pod} does not write its AOF`);
+  }
+}
