@@ -257,5 +257,8 @@ it('loses nothing if all pods are deleted at once', LONG, async () => {
   await rehearsal.healthy();
   await untilOnDisk(rehearsal);
   expect(await writer.report()).toMatchObject({ lost: 0 });
-  for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
+  // The preStop hooks run in any order, so the first pods can save a snapshot while another server is still running.
+  const withoutSnapshot = rehearsal.servers.filter((pod) => timesLogged(rehearsal, pod, 'snapshot-skipped') > 0);
+  expect(withoutSnapshot).not.toEqual([]);
+  for (const pod of withoutSnapshot) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
 });

@@ -4,6 +4,7 @@ import {
   decideRestart,
   decideStart,
   type StartMemory,
+  whyNoSnapshot,
 } from '../../../../../../src/programs/agent/engine/decide/start.js';
 import { NO_BALLOT } from '../../../../../../src/programs/agent/protocol/state.js';
 import type { VolumeData } from '../../../../../../src/programs/agent/state/observed-state.js';
@@ -57,4 +58,13 @@ it('an agent logs why its server waits after a second, and then every 30 s', () 
   const scene = waiting('s0').says('s1', 'silent').says('s2', 'silent');
   const { logged } = playAgent(scene.forget()).run(65_000);
   expect(logged).toEqual(Array(3).fill(expect.stringContaining('servers 1 and 2')));
+});
+
+it.each([
+  ['saves a snapshot if another server keeps running', [0], undefined],
+  ['saves no snapshot if all other servers are stopping', [0, 2], 'no other server kept running'],
+])('a stopping replica %s', (_, stopping, reason) => {
+  const scene = new Scene({ me: 's1' }).says('s1', { isOnDisk: true, streamOffset: 1000 });
+  for (const ordinal of stopping) scene.agentSays(ordinal, { isStopping: true, canServe: false });
+  expect(whyNoSnapshot(scene.forget().askAll().observed())).toBe(reason);
 });
