@@ -21,8 +21,10 @@ const TOUCH_RANGE_KEYS = 5000;
 /**
  * Touches every tenth key of the next range of small keys, with the offset `ARGV[1]`. One script for all keys can exceed
  * `busy-reply-threshold` on a busy machine, and redis-benchmark would exit at the first BUSY error.
+ * Without `allow-oom`, a full server could reject the counter's update, and the keys would not be read.
  */
-const TOUCH_SCRIPT = `local start = redis.call('INCRBY', 'touched', ${TOUCH_RANGE_KEYS}) % ${SMALL_KEYS}
+const TOUCH_SCRIPT = `#!lua flags=allow-oom
+  local start = redis.call('INCRBY', 'touched', ${TOUCH_RANGE_KEYS}) % ${SMALL_KEYS}
   for i = start + ARGV[1], start + ${TOUCH_RANGE_KEYS - 1}, 10 do redis.call('TOUCH', 'small:' .. i) end`;
 
 export interface Growth {
