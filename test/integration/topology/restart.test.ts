@@ -262,3 +262,15 @@ it('loses nothing if all pods are deleted at once', LONG, async () => {
   expect(withoutSnapshot).not.toEqual([]);
   for (const pod of withoutSnapshot) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
 });
+
+it('saves and loads no snapshot if no other server keeps running', LONG, async () => {
+  const { rehearsal, master, replica, other } = await started();
+  await Promise.all([master, other].map((pod) => rehearsal.crashPod(pod)));
+  await sleep(5000); // Wait until the last reports of the crashed agents have expired.
+  await rehearsal.deletePod(replica);
+  expect(rehearsal.log(replica, 'agent')).toContain('no other server kept running');
+  rehearsal.start();
+  await rehearsal.healthy();
+  for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});
