@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-c10cad30
-      ConfigMap/application-agent-ae570eb9
-      ConfigMap/application-agent-c4241e39
+      ConfigMap/application-agent-9fe727c5
+      ConfigMap/application-agent-f12ae6bd
+      ConfigMap/application-agent-443aeeca
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-c10cad30
+                  name: application-agent-9fe727c5
               - configMap:
-                  name: application-agent-ae570eb9
+                  name: application-agent-f12ae6bd
               - configMap:
-                  name: application-agent-c4241e39
+                  name: application-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288

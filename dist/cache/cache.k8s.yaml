@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-c10cad30
-      ConfigMap/cache-agent-ae570eb9
-      ConfigMap/cache-agent-c4241e39
+      ConfigMap/cache-agent-9fe727c5
+      ConfigMap/cache-agent-f12ae6bd
+      ConfigMap/cache-agent-443aeeca
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
-      ConfigMap/cache-verify-2e47dbf2
-      ConfigMap/cache-verify-1825d1ce
+      ConfigMap/cache-verify-20fd3d95
+      ConfigMap/cache-verify-9cc479a5
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-415d0ae3
+      Job.batch/cache-verify-26e94747
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-c10cad30
+                  name: cache-agent-9fe727c5
               - configMap:
-                  name: cache-agent-ae570eb9
+                  name: cache-agent-f12ae6bd
               - configMap:
-                  name: cache-agent-c4241e39
+                  name: cache-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-415d0ae3
+  name: cache-verify-26e94747
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-eab1249b
+        redis-sentinel.cdk8s.io/verifies: cache-f3ef1e45
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1348,9 +1348,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-2e47dbf2
+                  name: cache-verify-20fd3d95
               - configMap:
-                  name: cache-verify-1825d1ce
+                  name: cache-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-c10cad30
-      ConfigMap/company-agent-ae570eb9
-      ConfigMap/company-agent-c4241e39
+      ConfigMap/company-agent-9fe727c5
+      ConfigMap/company-agent-f12ae6bd
+      ConfigMap/company-agent-443aeeca
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
-      ConfigMap/company-verify-2e47dbf2
-      ConfigMap/company-verify-1825d1ce
+      ConfigMap/company-verify-20fd3d95
+      ConfigMap/company-verify-9cc479a5
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-f4459902
+      Job.batch/company-verify-d0987acf
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-c10cad30
+                  name: company-agent-9fe727c5
               - configMap:
-                  name: company-agent-ae570eb9
+                  name: company-agent-f12ae6bd
               - configMap:
-                  name: company-agent-c4241e39
+                  name: company-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-f4459902
+  name: company-verify-d0987acf
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-6d5ada0e
+        redis-sentinel.cdk8s.io/verifies: company-2c6e7840
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1418,9 +1418,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-2e47dbf2
+                  name: company-verify-20fd3d95
               - configMap:
-                  name: company-verify-1825d1ce
+                  name: company-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-c10cad30
-      ConfigMap/development-agent-ae570eb9
-      ConfigMap/development-agent-c4241e39
+      ConfigMap/development-agent-9fe727c5
+      ConfigMap/development-agent-f12ae6bd
+      ConfigMap/development-agent-443aeeca
       ConfigMap/development-config-826b169d
-      ConfigMap/development-verify-2e47dbf2
-      ConfigMap/development-verify-1825d1ce
-      Job.batch/development-verify-58271226
+      ConfigMap/development-verify-20fd3d95
+      ConfigMap/development-verify-9cc479a5
+      Job.batch/development-verify-e67619a1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-c10cad30
+                  name: development-agent-9fe727c5
               - configMap:
-                  name: development-agent-ae570eb9
+                  name: development-agent-f12ae6bd
               - configMap:
-                  name: development-agent-c4241e39
+                  name: development-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-58271226
+  name: development-verify-e67619a1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-89ba6088
+        redis-sentinel.cdk8s.io/verifies: development-1723f5cc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1217,9 +1217,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-2e47dbf2
+                  name: development-verify-20fd3d95
               - configMap:
-                  name: development-verify-1825d1ce
+                  name: development-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-c10cad30
-      ConfigMap/observed-agent-ae570eb9
-      ConfigMap/observed-agent-c4241e39
+      ConfigMap/observed-agent-9fe727c5
+      ConfigMap/observed-agent-f12ae6bd
+      ConfigMap/observed-agent-443aeeca
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-2e47dbf2
-      ConfigMap/observed-verify-1825d1ce
-      Job.batch/observed-verify-a385f0c0
+      ConfigMap/observed-verify-20fd3d95
+      ConfigMap/observed-verify-9cc479a5
+      Job.batch/observed-verify-09f95b97
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-c10cad30
+                  name: observed-agent-9fe727c5
               - configMap:
-                  name: observed-agent-ae570eb9
+                  name: observed-agent-f12ae6bd
               - configMap:
-                  name: observed-agent-c4241e39
+                  name: observed-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-a385f0c0
+  name: observed-verify-09f95b97
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-86dc68a1 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-74c13887 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4809,9 +4809,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-2e47dbf2
+                  name: observed-verify-20fd3d95
               - configMap:
-                  name: observed-verify-1825d1ce
+                  name: observed-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

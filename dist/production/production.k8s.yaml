@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-c10cad30
-      ConfigMap/production-agent-ae570eb9
-      ConfigMap/production-agent-c4241e39
+      ConfigMap/production-agent-9fe727c5
+      ConfigMap/production-agent-f12ae6bd
+      ConfigMap/production-agent-443aeeca
       ConfigMap/production-config-06ccc8f1
-      ConfigMap/production-verify-2e47dbf2
-      ConfigMap/production-verify-1825d1ce
-      Job.batch/production-verify-9a0211c1
+      ConfigMap/production-verify-20fd3d95
+      ConfigMap/production-verify-9cc479a5
+      Job.batch/production-verify-96cce7c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-c10cad30
+                  name: production-agent-9fe727c5
               - configMap:
-                  name: production-agent-ae570eb9
+                  name: production-agent-f12ae6bd
               - configMap:
-                  name: production-agent-c4241e39
+                  name: production-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-9a0211c1
+  name: production-verify-96cce7c5
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-d66cc481
+        redis-sentinel.cdk8s.io/verifies: production-8447d5b0
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1238,9 +1238,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-2e47dbf2
+                  name: production-verify-20fd3d95
               - configMap:
-                  name: production-verify-1825d1ce
+                  name: production-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-c10cad30
-      ConfigMap/quickstart-agent-ae570eb9
-      ConfigMap/quickstart-agent-c4241e39
+      ConfigMap/quickstart-agent-9fe727c5
+      ConfigMap/quickstart-agent-f12ae6bd
+      ConfigMap/quickstart-agent-443aeeca
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
-      ConfigMap/quickstart-verify-2e47dbf2
-      ConfigMap/quickstart-verify-1825d1ce
+      ConfigMap/quickstart-verify-20fd3d95
+      ConfigMap/quickstart-verify-9cc479a5
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-4bc39e24
+      Job.batch/quickstart-verify-c2ad1c52
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-c10cad30
+                  name: quickstart-agent-9fe727c5
               - configMap:
-                  name: quickstart-agent-ae570eb9
+                  name: quickstart-agent-f12ae6bd
               - configMap:
-                  name: quickstart-agent-c4241e39
+                  name: quickstart-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-4bc39e24
+  name: quickstart-verify-c2ad1c52
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-4309d115
+        redis-sentinel.cdk8s.io/verifies: quickstart-fb5c62e6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1366,9 +1366,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-2e47dbf2
+                  name: quickstart-verify-20fd3d95
               - configMap:
-                  name: quickstart-verify-1825d1ce
+                  name: quickstart-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-c10cad30
-      ConfigMap/secure-agent-ae570eb9
-      ConfigMap/secure-agent-c4241e39
+      ConfigMap/secure-agent-9fe727c5
+      ConfigMap/secure-agent-f12ae6bd
+      ConfigMap/secure-agent-443aeeca
       ConfigMap/secure-config-96a3e539
-      ConfigMap/secure-verify-2e47dbf2
-      ConfigMap/secure-verify-1825d1ce
-      Job.batch/secure-verify-47762263
+      ConfigMap/secure-verify-20fd3d95
+      ConfigMap/secure-verify-9cc479a5
+      Job.batch/secure-verify-a736dbe4
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-c10cad30
+                  name: secure-agent-9fe727c5
               - configMap:
-                  name: secure-agent-ae570eb9
+                  name: secure-agent-f12ae6bd
               - configMap:
-                  name: secure-agent-c4241e39
+                  name: secure-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-47762263
+  name: secure-verify-a736dbe4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-2b53c9d7
+        redis-sentinel.cdk8s.io/verifies: secure-1f9ffe6d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1403,9 +1403,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-2e47dbf2
+                  name: secure-verify-20fd3d95
               - configMap:
-                  name: secure-verify-1825d1ce
+                  name: secure-verify-9cc479a5
         - name: password
           secret:
             defaultMode: 288

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-c10cad30
-      ConfigMap/shard-a-agent-ae570eb9
-      ConfigMap/shard-a-agent-c4241e39
+      ConfigMap/shard-a-agent-9fe727c5
+      ConfigMap/shard-a-agent-f12ae6bd
+      ConfigMap/shard-a-agent-443aeeca
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-c10cad30
+                  name: shard-a-agent-9fe727c5
               - configMap:
-                  name: shard-a-agent-ae570eb9
+                  name: shard-a-agent-f12ae6bd
               - configMap:
-                  name: shard-a-agent-c4241e39
+                  name: shard-a-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-c10cad30
-      ConfigMap/shard-b-agent-ae570eb9
-      ConfigMap/shard-b-agent-c4241e39
+      ConfigMap/shard-b-agent-9fe727c5
+      ConfigMap/shard-b-agent-f12ae6bd
+      ConfigMap/shard-b-agent-443aeeca
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-c10cad30
+                  name: shard-b-agent-9fe727c5
               - configMap:
-                  name: shard-b-agent-ae570eb9
+                  name: shard-b-agent-f12ae6bd
               - configMap:
-                  name: shard-b-agent-c4241e39
+                  name: shard-b-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-c10cad30
-      ConfigMap/shard-c-agent-ae570eb9
-      ConfigMap/shard-c-agent-c4241e39
+      ConfigMap/shard-c-agent-9fe727c5
+      ConfigMap/shard-c-agent-f12ae6bd
+      ConfigMap/shard-c-agent-443aeeca
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-c10cad30
+                  name: shard-c-agent-9fe727c5
               - configMap:
-                  name: shard-c-agent-ae570eb9
+                  name: shard-c-agent-f12ae6bd
               - configMap:
-                  name: shard-c-agent-c4241e39
+                  name: shard-c-agent-443aeeca
         - name: auth
           secret:
             defaultMode: 288

@@ -122,7 +122,7 @@ export async function serverRoles({ survey, settings }: CheckContext): Promise<s
     throw new Unhealthy(
       problems.join('; '),
       `master ${master.address} and its ${expected} linked replicas, and no other server`,
-      `run cdk8s-redis-sentinel status ${settings.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`,
+      `${UNLESS_UPDATING} run cdk8s-redis-sentinel status ${settings.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`,
     );
   }
   return `master ${master.address}, ${expected} linked replicas`;

@@ -5,7 +5,7 @@ import { PEER_PORT } from '../../../src/contract/ports.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
 import { keysInKeptFiles } from '../restore/job-options.js';
 import { promote, untilLogged } from './support/agent.js';
-import { crashAll, moved, startAgentFirst } from './support/all-stopped.js';
+import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
@@ -37,23 +37,6 @@ it('does not start the first server empty if it lost its volume in a full outage
   rehearsal.start();
   expect(await rehearsal.healthy()).not.toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
-});
-
-it('does not elect a former master while the pod with the only current volume starts', { tags: 'long' }, async () => {
-  const { rehearsal, master: former } = await healthyRehearsal();
-  await rehearsal.crashPod(former);
-  const master = await rehearsal.masterOtherThan(former);
-  const replica = rehearsal.servers.find((pod) => pod !== former && pod !== master) as string;
-  const values = valuesOf('key', 1, 10, 'after the failover');
-  await rehearsal.until(() => writeTo(rehearsal, master, values, [replica]).then(() => true), 'writes are refused');
-  await sleep(2500); // Wait for a mark in the replica's file.
-  await crashAll(rehearsal);
-  rehearsal.loseVolume(master);
-  // The Sentinel of the new volume copies the outdated state of the former master's Sentinel.
-  rehearsal.start([former, master]);
-  await startAgentFirst(rehearsal, replica, 10_000);
-  expect(await rehearsal.healthy()).toBe(replica);
-  await untilServed(rehearsal, former, values);
 });
 
 it('promotes an empty server only if no reachable server has data, and keeps the files of one that returns', {

@@ -31,28 +31,24 @@ interface Outage {
  * | All servers have promised, or 2 min have passed | Continue |
  * | Not `durable`: the last master is missing | Wait, because only that server has the unconfirmed writes |
  * | `strict` and `durable` | Continue, because the choice needs a proof |
- * | Not `cache`: no majority of the servers reports a volume of this data set | Wait, because a missing server may have been elected |
- * | Not `cache`: a volume has recorded a later master than the best server's volume has | Wait, because a missing server may have that master's writes |
+ * | Not `cache`: no majority of the servers reports a volume of this data set. If a volume is new, only promises count | Wait, because a missing server may have been elected |
  * | The best server is not the last master, or its file has lost writes | Wait, because a missing server may have more writes |
  */
 export function whyWaitAfterOutage(observed: ObservedState, outage: Outage, needsProof: boolean): string | undefined {
-  const { plan, agents, now, incarnation } = observed;
+  const { plan, agents, now } = observed;
   const { own, best, missing, since } = outage;
   const reports = [own, ...[...agents.values()].map(({ report }) => report)];
   const joined = reports.filter(({ term }) => term.master !== undefined);
   const witnesses = joined.filter((report) => isRelated(report, best.term.lineage));
-  // A restore gives up the old data anyway.
-  const protectsData = plan.whenEmpty !== 'start' && !isRestoring(incarnation?.record);
 
   // An empty server's promise counts for whichever lineage it has guessed, so a proof does not settle this.
   const withData = joined.filter(({ position }) => position?.epoch !== 0 || position.isUnreadable);
   const strangers = withData.filter((report) => !witnesses.includes(report)).map(({ ordinal }) => ordinal);
-  if (protectsData && strangers.length > 0 && strangers.length >= withData.length / 2)
+  if (protectsData(observed) && strangers.length > 0 && strangers.length >= withData.length / 2)
     return `the volumes of ${nameServers([best.ordinal, ...strangers].sort())} are from different topologies. ${MANUAL_PROMOTION}`;
   if (missing.length === 0 || now - since >= plan.whenAbandonedAfter) return undefined;
 
-  const wait = (reason: string) =>
-    `${reason}. Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
+  const wait = (reason: string) => withTimeout(observed, reason);
   const hasData = best.position.epoch > 0;
   const last = witnesses.reduce((latest, { term }) => (term.epoch > latest.epoch ? term : latest), best.term);
   if (hasData && missing.includes(last.master ?? -1) && !(plan.holdsReplies && last.isWritable))
@@ -61,13 +57,24 @@ export function whyWaitAfterOutage(observed: ObservedState, outage: Outage, need
   const mayBeNewer = `${nameServers(missing)} may have newer data`;
   // A Sentinel in a server's pod can vote before its agent reports a new volume. Separate Sentinels are witnesses themselves.
   const required = Math.min(majority(plan.servers.length), plan.hasSentinel ? Infinity : reports.length);
-  if (protectsData && reports.some(({ term }) => term.lineage !== undefined) && witnesses.length < required)
-    return wait(witnesses.length < reports.length ? `a volume is new, and ${mayBeNewer}` : mayBeNewer);
-  // Invariant: a volume's record of a later term outranks the Sentinels, whose state can be as old as that of `best`.
-  if (protectsData && hasData && last.epoch > best.term.epoch) return wait(mayBeNewer);
+  const hasNewVolume = witnesses.length < reports.length;
+  // If the lost volume had the only record of a failover, another volume shows that failover only once its file is read.
+  const counted = witnesses.filter(({ ordinal }) => !(hasNewVolume && missing.includes(ordinal)));
+  if (protectsData(observed) && reports.some(({ term }) => term.lineage !== undefined) && counted.length < required)
+    return wait(hasNewVolume ? `a volume is new, and ${mayBeNewer}` : mayBeNewer);
   // If the topology has just become writable, the election of its head has already waited.
   const needsLastMaster = hasData && isWritable(observed) && best.term.isWritable;
   return needsLastMaster && !isIntactLastMaster(observed, best) ? wait(mayBeNewer) : undefined;
+}
+
+/** Whether the data is worth waiting for. It is not in a cache, and a restore gives it up anyway. */
+export function protectsData({ plan, incarnation }: ObservedState): boolean {
+  return plan.whenEmpty !== 'start' && !isRestoring(incarnation?.record);
+}
+
+/** Appends the timeout for a missing server to the reason for a wait. */
+export function withTimeout({ plan }: ObservedState, reason: string): string {
+  return `${reason}. Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
 }
 
 /** Whether the Sentinels report this restarted server as the master, and its file has lost no write. */

@@ -46,7 +46,7 @@ import {
   reportedMaster,
   runningInfo,
 } from '../../state/views.js';
-import { adoptSentinelFailover, decideRecovery, epochOnVolume } from './recovery.js';
+import { adoptSentinelFailover, decideRecovery, epochOnVolume, withUnrecordedTerm } from './recovery.js';
 import { decideRole, hasTakenRole, infoInRole, type RoleMemory } from './role.js';
 
 /** How long a replaced master keeps its clients while the Sentinels do not report the new master yet. */
@@ -248,7 +248,7 @@ function sealedPosition(
 ): Position | undefined {
   const { record, ordinal } = member;
   const { state, run } = observed.server;
-  const stored = storedPosition(record, ordinal, storedData(observed));
+  const stored = storedPosition(withUnrecordedTerm(observed, record), ordinal, storedData(observed));
   if (state === 'waiting') return withRestoredData(observed, stored);
   const info = infoInRole(observed, memory, role);
   if (!info || run === undefined || hasLostFile || (hasDiscardedData(observed) && !isUnloaded)) return undefined;

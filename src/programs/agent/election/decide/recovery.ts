@@ -145,6 +145,17 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   return idle({ ...record, promised: { ...NO_BALLOT, epoch }, term, joinedWith }, `adopting the master ${address}`);
 }
 
+/**
+ * Returns the record from which to derive the position of the volume. If the Sentinels performed a failover while this
+ * agent was down, only the marks in the AOF show that term.
+ */
+export function withUnrecordedTerm(observed: ObservedState, record: EpochRecord): EpochRecord {
+  const { term } = record;
+  const epoch = storedData(observed)?.file?.epoch ?? 0;
+  const isUnrecorded = !observed.plan.strict && term.isWritable && epoch > term.epoch && epoch < epochLimitOf(observed);
+  return isUnrecorded ? { ...record, term: { epoch, isWritable: true, startOffset: 0 } } : record;
+}
+
 /** Returns the ancestry of a server that a Sentinel has promoted. Its writes since then are not those of the replaced master. */
 function promotedAncestry({ term }: EpochRecord, position: Position, info: ServerInfo | undefined) {
   const stream = position.stream && {

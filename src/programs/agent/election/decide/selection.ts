@@ -7,11 +7,18 @@ import { isElectable } from '../../protocol/rules.js';
 import type { Choice, Term } from '../../protocol/state.js';
 import { withLastWrites } from '../../replication/decide/replication-hints.js';
 import type { AgentReport, ObservedState, ServerCondition } from '../../state/observed-state.js';
-import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from '../../state/reports.js';
+import {
+  addressOf,
+  isWritable,
+  MANUAL_PROMOTION,
+  nameServers,
+  peerReports,
+  recentReport,
+} from '../../state/reports.js';
 import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS } from '../../state/views.js';
 import { isConsideredUp } from './detection.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
-import { isIntactLastMaster, whyWaitAfterOutage } from './full-outage.js';
+import { isIntactLastMaster, protectsData, whyWaitAfterOutage, withTimeout } from './full-outage.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
@@ -62,6 +69,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | All servers have restarted, and the [rule for a full outage](#after-a-full-outage) requires a wait | Wait |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
+ * | Not `cache`: a volume has recorded a master whose writes no candidate has | Wait up to 2 min for the servers that may have them |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
@@ -99,7 +107,7 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
  * gets the whole timeout again. Without that second deadline, an agent that never promises would block all elections.
  */
 function awaitsLastWrites(observed: ObservedState, { own, since }: SelectionInput): boolean {
-  const master = own.term.master === own.ordinal ? own : recentReport(observed, own.term.master);
+  const master = reportOf(observed, own, own.term.master);
   const canPromise = master !== undefined && master.server !== 'recovering' && !hasSickDisk(master);
   return observed.now - since < observed.plan.whenAbandonedAfter * (canPromise ? 2 : 1);
 }
@@ -114,10 +122,35 @@ function selectWithProof({ ranked, promises, best, missing }: Tally): Selection 
 function selectBestEffort(observed: ObservedState, tally: Tally): Selection {
   const { best, promises, own, expected, lastTerm, since } = tally;
   const selection = { choice: choiceOf(best), isCertain: isElectable(best, promises) };
+  const newer = serversWithLaterTerm(observed, tally);
+  if (newer.length > 0) return { waitsFor: withTimeout(observed, `${nameServers(newer)} may have newer data`) };
   if (selection.isCertain && wasInSync(best)) return selection;
   const isLoading = (ordinal: number) => !wasInSync(best) && conditionOf(observed, own, ordinal) === 'loading';
   const rivals = expected.filter((one) => isLoading(one) || mayBeAhead(observed, one, best, lastTerm.master, since));
   return rivals.length > 0 ? waitFor(rivals) : (whyNotBest(observed, tally) ?? selection);
+}
+
+/**
+ * Returns the missing servers that may have the writes of a term which every candidate has missed.
+ *
+ * Invariant: a volume's record of a later term outranks both the Sentinels and a running server, because either may have
+ * been partitioned or stopped during that term.
+ */
+function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly number[] {
+  const { own, best, ranked, promises, missing, expected, since } = tally;
+  const hasTimedOut = observed.now - since >= observed.plan.whenAbandonedAfter;
+  if (hasTimedOut || !protectsData(observed) || best.position.epoch === 0) return [];
+  // A new volume has only guessed its term, so its promise proves nothing here.
+  const hasJoined = ({ term }: AgentReport) => term.master !== undefined;
+  if (wasInSync(best) && isElectable(best, promises.filter(hasJoined))) return [];
+
+  // A read-only term may not have received any data, so it is enough to have joined that term.
+  const epochOf = ({ term, position }: Promised) => (term.isWritable || position.epoch === 0 ? position : term).epoch;
+  const newest = Math.max(...ranked.map(epochOf));
+  const later = [own, ...peerReports(observed)].filter((report) => hasJoined(report) && report.term.epoch > newest);
+  if (later.some(({ term }) => term.epoch > best.term.epoch)) return missing;
+  // A server that has joined the last term is only a lagging replica, and does not wait for a lost node.
+  return expected.filter((ordinal) => later.some((report) => report === reportOf(observed, own, ordinal)));
 }
 
 /** Returns the reason to wait if a reachable agent is about to promise. */
@@ -134,8 +167,13 @@ function waitForPromises(observed: ObservedState, tally: Tally): Selection | und
   return awaitsFirst ? waitFor([0]) : undefined;
 }
 
+/** Returns the report of this agent, or of another agent that is reachable. */
+function reportOf(observed: ObservedState, own: AgentReport, ordinal: number | undefined): AgentReport | undefined {
+  return ordinal === own.ordinal ? own : recentReport(observed, ordinal);
+}
+
 function conditionOf(observed: ObservedState, own: AgentReport, ordinal: number): ServerCondition | undefined {
-  return (ordinal === own.ordinal ? own : recentReport(observed, ordinal))?.server;
+  return reportOf(observed, own, ordinal)?.server;
 }
 
 function selectRequested(
@@ -156,7 +194,8 @@ function rank(input: SelectionInput): Promised[] {
   const others = ranked.filter(({ ordinal }) => !suspects.includes(ordinal));
   const [next] = others;
   const isLastMaster = next?.position.wasMaster && next.position.epoch === ranked[0]?.position.epoch;
-  if (next && (wasInSync(next) || isLastMaster)) return [...new Set([...others, ...ranked])];
+  const hasJoinedLastTerm = next !== undefined && next.term.epoch >= (ranked[0]?.position.epoch ?? 0);
+  if (hasJoinedLastTerm && (wasInSync(next) || isLastMaster)) return [...new Set([...others, ...ranked])];
   if (next === ranked[0]) return ranked;
   // A replaced master that cannot sync from the suspect stays ahead of the replicas, and must not hide them.
   const proven = others.filter((other) => wasInSync(other) && isElectable(other, promises));
@@ -173,7 +212,7 @@ function isPassedOver(
   ordinal: number,
   best: Promised,
 ): boolean {
-  const report = ordinal === own.ordinal ? own : recentReport(observed, ordinal);
+  const report = reportOf(observed, own, ordinal);
   // An agent that has seen the ballot seals its server, even if it cannot write the promise.
   if (!report || report.ballot.epoch < best.ballot.epoch || !isWritable(observed)) return false;
   if (suspects?.includes(ordinal) || report.disk?.hasFailed) return true;
@@ -353,6 +392,8 @@ function asReceived({ position, term }: Promised): ReceivedPosition {
 /** Estimates which server has more data. Unlike `covers`, the result proves nothing. */
 function compareData(one: Position, other: Position): number {
   if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
+  if (isFormerMastersSnapshot(one, other) || isFormerMastersSnapshot(other, one))
+    return Number(one.estimate) - Number(other.estimate);
   if (one.epoch !== other.epoch) return one.epoch - other.epoch;
   const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
   if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
@@ -363,4 +404,10 @@ function compareData(one: Position, other: Position): number {
   // A running server needs no time to load, so it wins unless the file has a mark that the running server has missed.
   const offsetOf = ({ stream, file, epoch }: Position) => stream?.offset ?? (file?.epoch === epoch ? file.offset : 0);
   return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);
+}
+
+/** Whether both have snapshots, and `replica` has joined a later master. Its snapshot shows no epoch, but may be newer. */
+function isFormerMastersSnapshot(master: Position, replica: Position): boolean {
+  const areSnapshots = [master, replica].every(({ epoch, estimate, repair }) => epoch > 0 && estimate && !repair);
+  return areSnapshots && master.wasMaster === true && !replica.wasMaster && replica.maxEpoch > master.epoch;
 }

@@ -19,6 +19,7 @@ interface Election {
   /** The master that the Sentinels report, if it is not server 0. */
   readonly reportedMaster?: string;
   readonly preferred?: number;
+  readonly suspects?: readonly number[];
   readonly isForced?: boolean;
 }
 
@@ -36,7 +37,7 @@ function outcomeOf(strict: boolean, election: Election): string {
   const since = scene.now;
   const observed = scene.forget().askAll().advance(afterMs).askAll().observed();
   const promises = promised.flatMap((position, ordinal) => (position ? [{ ...report(ordinal), position }] : []));
-  const selection = selectMaster(observed, { promises, own: report(1), preferred, since });
+  const selection = selectMaster(observed, { promises, own: report(1), preferred, suspects: election.suspects, since });
   if ('waitsFor' in selection) return selection.waitsFor;
   const { choice, isCertain } = selection;
   return `${choice.isForced ? 'forces' : isCertain ? 'proves' : 'guesses'} ${choice.master}`;
@@ -106,22 +107,99 @@ it.each<[string, Partial<Election>, string]>([
   expect(outcomeOf(false, election)).toMatch(outcome);
 });
 
-it.each<[string, Partial<AgentReport>, Partial<Election>, string]>([
-  ['waits while that volume is being checked', { server: 'down' }, {}, 'server 2 may have newer data'],
-  ['waits for a slow promise', { server: 'stopped' }, { afterMs: 5000 }, 'server 2 may have newer data'],
-  ['stops waiting', { server: 'down' }, LATE, 'guesses 1'],
-])(
-  'a former master with outdated Sentinels, whose successor is known to one volume, %s',
-  (_, witness, rest, outcome) => {
-    const election = {
-      promised: [WIPED, fileAt(4, 20, { wasMaster: true }), NONE],
-      agents: { 0: { term: termOf(5, undefined) }, 1: { term: termOf(4, 1) }, 2: witness },
-      reportedMaster: 's1',
+describe.each<[string, Position, number]>([
+  ['a restarted former master', fileAt(4, 20, { wasMaster: true }), 1],
+  ['a running former master', streamAt(4, 20, { wasMaster: true }), 1],
+  ['a running replica', streamAt(4, 20), 0],
+])('%s that has missed a failover', (_, position, itsMaster) => {
+  const DOWN = { server: 'down' } as const;
+  const outcomeWith = ({ agents, ...rest }: Partial<Election>) =>
+    outcomeOf(false, {
+      promised: [WIPED, position, NONE],
+      agents: { 0: { term: termOf(5, undefined) }, 1: { term: termOf(4, itsMaster) }, 2: DOWN, ...agents },
+      reportedMaster: `s${itsMaster}`,
       ...rest,
-    };
-    expect(outcomeOf(false, election)).toMatch(outcome);
-  },
-);
+    });
+
+  it.each<[string, Partial<Election>, RegExp]>([
+    ['waits while the current volume is being checked', {}, /server 2 may have newer data/],
+    ['waits for a slow promise', { agents: { 2: { server: 'stopped' } }, afterMs: 5000 }, /server 2 may have newer/],
+    ['waits while both other servers restart', { promised: [NONE, position], agents: { 0: DOWN } }, /after 30 s/],
+    [
+      'waits for a sick disk',
+      { agents: { 2: { disk: { latencyMs: 1, hasFailed: true } } }, afterMs: 5000 },
+      /after 30 s/,
+    ],
+    ['waits for a replica that had no agent', { agents: { 0: {}, 2: { ...DOWN, term: termOf(4, 1) } } }, /after 30 s/],
+    [
+      "waits if the last master's file cannot be loaded",
+      { promised: [MASTER_FILE, position], agents: { 0: { server: 'incompatible' } } },
+      /after 30 s/,
+    ],
+    [
+      'takes no proof from a new volume that has missed it too',
+      { promised: [{ epoch: 0, maxEpoch: 3 }, position], agents: { 0: { term: termOf(3, undefined) } } },
+      /after 30 s/,
+    ],
+    ['does not replace a slow winner', { promised: [WIPED, position, LONG_FILE], suspects: [2] }, /s 2$/],
+    ['stops waiting', LATE, /guesses 1/],
+  ])('%s', (_, election, outcome) => {
+    expect(outcomeWith(election)).toMatch(outcome);
+  });
+});
+
+it.each<[string, Partial<Election>, string]>([
+  ['no replica has joined that master', { promised: [NONE, AHEAD, AHEAD] }, 'proves 1'],
+  ['the topology is a cache', { plan: { whenEmpty: 'start' } }, 'guesses 1'],
+])('a running server does not wait for a later master that has crashed if %s', (_, rest, outcome) => {
+  const agents = { 0: { server: 'down' as const, term: termOf(6, 0) } };
+  expect(outcomeOf(false, { promised: [NONE, AHEAD], agents, ...rest })).toBe(outcome);
+});
+
+it.each<[string, Election['agents'], string]>([
+  ['waits for that master while its server restarts', { 0: { server: 'down' } }, 'server 0 may have newer data'],
+  ['does not wait for a lost node', {}, 'guesses 1'],
+])('a running replica that has not yet synced with the last master %s', (_, agents, outcome) => {
+  expect(outcomeOf(false, { promised: [NONE, streamAt(4, 20, { maxEpoch: 5 })], agents })).toMatch(outcome);
+});
+
+it("a former master's snapshot ranks by its offset, and the last master's snapshot ranks first", () => {
+  const replica = { epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate: 20 };
+  const masterOf = (epoch: number, estimate: number) => ({
+    ...replica,
+    epoch,
+    maxEpoch: epoch,
+    wasMaster: true,
+    estimate,
+  });
+  expect(outcomeOf(false, { promised: [WIPED, masterOf(4, 10), replica] })).toBe('guesses 2');
+  expect(outcomeOf(false, { promised: [WIPED, masterOf(4, 30), replica] })).toBe('guesses 1');
+  expect(outcomeOf(false, { promised: [masterOf(5, 10), masterOf(4, 30), replica] })).toBe('guesses 0');
+});
+
+it('a standby that has received nothing since its restart does not wait for a server that is down', () => {
+  const term = termOf(5, 1, { isWritable: false });
+  const position = { epoch: 1, maxEpoch: 5, received: { epoch: 4, id: 'source', offset: 10, since: 0 } };
+  const agents = { 0: { term }, 1: { term }, 2: { term, server: 'down' as const } };
+  expect(outcomeOf(false, { promised: [position, position, NONE], agents })).toBe('guesses 0');
+});
+
+it('a former head with the most data does not wait for a missing server once the last head is back', () => {
+  const headOf = (epoch: number, offset: number): Position => ({
+    epoch,
+    maxEpoch: epoch,
+    wasMaster: true,
+    received: { epoch, id: 'source', offset, since: 0 },
+  });
+  const agents = { 0: { term: termOf(5, 0, { isWritable: false }) }, 1: { term: termOf(4, 1, { isWritable: false }) } };
+  expect(outcomeOf(false, { promised: [headOf(5, 10), headOf(4, 20), NONE], agents })).toBe('guesses 1');
+});
+
+it('a restarted master beside a new volume waits until the third volume has been read', () => {
+  const term = termOf(5, 1);
+  const agents = { 0: { term: termOf(5, undefined) }, 1: { term }, 2: { term, server: 'down' as const } };
+  expect(outcomeOf(false, { promised: [WIPED, MASTER_FILE], agents, reportedMaster: 's1' })).toMatch('a volume is new');
+});
 
 it('a volume that has missed the promotion of a standby waits for one that has a later term', () => {
   const agents = {

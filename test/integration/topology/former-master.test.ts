@@ -1,0 +1,60 @@
+// In `default`, an election needs no proof. A server that has missed a failover must still not undo the writes since then.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
+import { crashAll, startAgentFirst } from './support/all-stopped.js';
+import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
+import { untilServed, valuesOf, writeTo } from './support/values.js';
+
+const VALUES = valuesOf('key', 1, 10, 'after the failover');
+
+/** Waits until `former` has been replaced, and writes `VALUES` to the new master and its replica. */
+async function writeAfterFailover(rehearsal: Rehearsal, former: string) {
+  const master = await rehearsal.masterOtherThan(former);
+  const replica = rehearsal.servers.find((pod) => pod !== former && pod !== master) as string;
+  await rehearsal.until(() => writeTo(rehearsal, master, VALUES, [replica]).then(() => true), 'writes are refused');
+  await sleep(2500); // Wait for a mark in the replica's file.
+  return { master, replica };
+}
+
+describe('a former master is not elected', { tags: 'long' }, () => {
+  it.each([
+    ['has recorded the failover', true],
+    ['had no agent during the failover', false],
+  ])('while the pod with the only current volume starts, which %s', async (_, hasAgent) => {
+    const { rehearsal, master: former } = await healthyRehearsal();
+    if (!hasAgent) {
+      await rehearsal.container('cache-2', 'agent').kill();
+      // The Sentinels prefer the replica with the lower number.
+      await rehearsal.view.redis('cache-2', 'CONFIG', 'SET', 'replica-priority', '1000');
+      await sleep(11_000); // A Sentinel reads the priority every 10 s.
+    }
+    await rehearsal.crashPod(former);
+    const { master, replica } = await writeAfterFailover(rehearsal, former);
+    await crashAll(rehearsal);
+    rehearsal.loseVolume(master);
+    // The Sentinel of the new volume copies the outdated state of the former master's Sentinel.
+    rehearsal.start([former, master]);
+    await startAgentFirst(rehearsal, replica, 10_000);
+    expect(await rehearsal.healthy()).toBe(replica);
+    await untilServed(rehearsal, former, VALUES);
+  });
+
+  it.runIf(canDropPackets())('if its partition heals while both other servers restart', async () => {
+    const rehearsal = await rehearsed();
+    const network = new RehearsalNetwork(rehearsal);
+    onTestFinished(() => network.close());
+    rehearsal.start();
+    const former = await rehearsal.healthy();
+    const heal = network.drop(...network.linksOf(former));
+    const { master, replica } = await writeAfterFailover(rehearsal, former);
+    await Promise.all([master, replica].map((pod) => rehearsal.container(pod, 'redis').kill()));
+    heal();
+    await sleep(20_000); // The back-off of a container that has crashed three times.
+    for (const pod of [master, replica]) rehearsal.container(pod, 'redis').start();
+    expect(await rehearsal.healthy()).not.toBe(former);
+    await untilServed(rehearsal, former, VALUES);
+  });
+});
