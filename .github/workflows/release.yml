@@ -30,10 +30,16 @@ jobs:
           fetch-depth: 0
       - name: Check that the tag is on main
         run: git merge-base --is-ancestor HEAD origin/main
-      - name: Check that the image has a name
+      - name: Check that the repository is public
+        if: github.event.repository.private
+        run: echo 'npm accepts provenance only from a public repository.' && exit 1
+      - name: Check the image's name
         env:
           IMAGE: ${{ vars.PROGRAMS_IMAGE }}
-        run: ': "${IMAGE:?Set the repository variable PROGRAMS_IMAGE. See CONTRIBUTING.md.}"'
+        run: |
+          [[ $IMAGE =~ ^[a-z0-9.-]+/${GITHUB_REPOSITORY_OWNER,,}/[a-z0-9._/-]+$ ]] && exit 0
+          echo 'Set the repository variable PROGRAMS_IMAGE to REGISTRY/OWNER/NAME, in lower case and without a tag.'
+          exit 1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version-file: .node-version

@@ -8,7 +8,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 const UNRELEASED = /^## Unreleased\b.*$/m;
 
 try {
-  release(process.argv[2] ?? '');
+  const [version = '', ...options] = process.argv.slice(2);
+  // npm keeps --dry-run for itself, and still runs the script.
+  if (options.length > 0 || process.env.npm_config_dry_run === 'true') {
+    throw new Error('This command has no options and no dry run, so nothing was released. Pass only the version.');
+  }
+  release(version);
 } catch (error) {
   console.error(error.message);
   process.exitCode = 1;

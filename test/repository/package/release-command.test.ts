@@ -39,6 +39,7 @@ it('pushes a tag whose files name the version, and does so only once', async () 
 
 it.each([
   ['an invalid version', ':', 'v1', 'Pass a version'],
+  ['an option', ':', '1.0.0 --dry-run', 'has no options'],
   ['an older version', ':', '0.8.0', 'already released'],
   ['local changes', 'echo more >>README.md', '1.0.0', 'local changes. Commit'],
   ['an unpushed commit', 'git commit -qm more --allow-empty', '1.0.0', 'origin/main'],
@@ -47,5 +48,12 @@ it.each([
   const shell = await project();
   const before = await shell.must(`${setup} && ${STATE}`);
   expect(await shell.must(release(version), { failures: [1] })).toContain(message);
+  expect(await shell.must(STATE)).toBe(before);
+});
+
+it("changes nothing in npm's dry run, which still runs the script", async () => {
+  const shell = await project();
+  const before = await shell.must(STATE);
+  expect(await shell.must(`npm_config_dry_run=true ${release('1.0.0')}`, { failures: [1] })).toContain('no dry run');
   expect(await shell.must(STATE)).toBe(before);
 });
