@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { judge, statusOf, type TestResult, testsIn } from '../../tools/checks/results.mjs';
 import { temporary } from '../support/agent/engine.js';
@@ -95,6 +95,18 @@ describe('npm run check', () => {
       { part: 'lint', commit: `${commit}-dirty`, failed: 0 },
     ]);
   });
+
+  it.each(['FAULT_ONLY', 'FAULT_SECONDS', 'SCHEDULES'])(
+    'records nothing if %s changes the tests',
+    { tags: 'slow' },
+    (name) => {
+      const folder = repositoryWith('true');
+      vi.stubEnv(name, '1');
+      onTestFinished(() => void vi.unstubAllEnvs());
+      expect(check(folder, '--record', 'lint').stdout).toContain(`not recorded, because ${name} is set`);
+      expect(existsSync(join(folder, 'bench/records/checks.jsonl'))).toBe(false);
+    },
+  );
 
   it('fails if a filter leaves a part without a step', () => {
     const { status, stdout } = check(repositoryWith('true'), 'lint', '--', 'src/index.ts');

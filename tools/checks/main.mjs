@@ -28,7 +28,8 @@ The groups are change (the default), pull-request and release.
   --list             List the parts, with their last recorded results. With --json, print only their names.
   --install          Only install the programs that the parts need.
   --cluster CLUSTER  The cluster, whose nodes the tests crash: 'kind' creates one for each part, and 'current' uses
-                     kubectl's context. Any other value is your script, which starts a cluster and runs its arguments.
+                     kubectl's context. Any other value is your script, which starts a cluster, runs its arguments,
+                     and exits with their status.
   --record           Append each result to ${RECORDS}. This is the default if a part is only in the release.
   --results FOLDER   The folder for reports and logs. The default is a temporary folder.`;
 
@@ -43,6 +44,8 @@ const OPTIONS = {
 };
 
 const CLUSTER_SCRIPTS = { kind: ['test/e2e/kind/with-cluster.sh'], current: [] };
+/** The variables that select tests or change their inputs. The slack factors are part of the record instead. */
+const CHANGES_TESTS = /^(FAULT_(?!SLACK$)\w+|BUSY_THREADS|MANIFESTS|REPLAY_SEEDS|SCHEDULES|SEED|UPGRADE_FROM)$/;
 /** The exit status of `timeout` if the command has not finished in time. */
 const TIMED_OUT = 124;
 
@@ -78,7 +81,8 @@ async function main(args) {
   mkdirSync(results, { recursive: true });
   const leftOut = selected.filter((part) => part.onCluster && !cluster);
   if (values.install) {
-    const needs = selected.filter((part) => !leftOut.includes(part)).flatMap((part) => needsOf(part, cluster));
+    const wanted = selected.filter((part) => !leftOut.includes(part) || names.includes(part.name));
+    const needs = wanted.flatMap((part) => needsOf(part, cluster));
     install(needs, results, selected.some(isForRelease));
     return 0;
   }
@@ -90,13 +94,20 @@ async function main(args) {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, interrupt);
   const filters = args.slice(end + 1);
   // A filtered run proves nothing about the whole part.
-  const isRecorded = filters.length === 0 && (values.record || selected.some(isForRelease));
+  const isRecorded = filters.length === 0 && (values.record || selected.some(isForRelease)) && hasStandardInputs();
   const runs = [];
   for (const part of selected.filter((one) => !leftOut.includes(one))) {
     if (isInterrupted) break;
     runs.push(await runPart(part, { cluster, filters, results, isRecorded }));
   }
   return summarize(runs, leftOut, results);
+}
+
+/** Whether no variable changes the tests. Otherwise, it prints that variable. */
+function hasStandardInputs() {
+  const variable = Object.keys(process.env).find((name) => CHANGES_TESTS.test(name));
+  if (variable) console.log(`This run is not recorded, because ${variable} is set.`);
+  return variable === undefined;
 }
 
 function isForRelease({ group }) {
@@ -178,7 +189,7 @@ function commandOf(part, step, report, env, { cluster, filters }) {
   const reporter = part.onCluster ? 'default' : './test/support/brief-reporter.ts';
   const reporting = [...filters, `--reporter=${reporter}`, '--reporter=json', `--outputFile.json=${report}`];
   return [
-    ...(part.onCluster ? (CLUSTER_SCRIPTS[cluster] ?? [cluster]) : []),
+    ...(part.onCluster ? (CLUSTER_SCRIPTS[cluster] ?? [resolve(cluster)]) : []),
     ...(step.root && !isRoot
       ? ['sudo', '--preserve-env', '--set-home', 'env', `PATH=${env.PATH}:/usr/sbin:/sbin`]
       : []),
