@@ -476,8 +476,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-9fe727c5
-      ConfigMap/application-agent-f12ae6bd
+      ConfigMap/application-agent-c3e00102
+      ConfigMap/application-agent-5764fbb5
       ConfigMap/application-agent-443aeeca
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -851,9 +851,9 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-9fe727c5
+                  name: application-agent-c3e00102
               - configMap:
-                  name: application-agent-f12ae6bd
+                  name: application-agent-5764fbb5
               - configMap:
                   name: application-agent-443aeeca
         - name: auth

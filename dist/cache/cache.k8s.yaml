@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-9fe727c5
-      ConfigMap/cache-agent-f12ae6bd
+      ConfigMap/cache-agent-c3e00102
+      ConfigMap/cache-agent-5764fbb5
       ConfigMap/cache-agent-443aeeca
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-20fd3d95
       ConfigMap/cache-verify-9cc479a5
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-26e94747
+      Job.batch/cache-verify-8e925b21
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,9 +991,9 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-9fe727c5
+                  name: cache-agent-c3e00102
               - configMap:
-                  name: cache-agent-f12ae6bd
+                  name: cache-agent-5764fbb5
               - configMap:
                   name: cache-agent-443aeeca
         - name: auth
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-26e94747
+  name: cache-verify-8e925b21
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-f3ef1e45
+        redis-sentinel.cdk8s.io/verifies: cache-dc998a28
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-agent-9fe727c5
+  name: cache-agent-c3e00102
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 18e49427, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 4fb0e297, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -297,15 +297,15 @@ data:
     mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}function pp(t,e){
     let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:u}=t,l=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];if(s){let f={
     epoch:n,offset:s.offset,stream:Md(s.id),isLive:!0,isWhole:l};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:Md(i.id)}:o?{epoch:o.
-    epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:l}}:u!==void 0&&!c?{epoch:r,offset:u}:{epoch:e,isWhole:l}}function Md(t){return t.slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i}=n,a=t.
-    master===e&&!n.isOutdated,d=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,c=n.isOutdated&&!d||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},l=u<=
-    r&&u>=(s?.epoch??0)&&!(a&&t.isWritable),p={maxEpoch:r,file:s,mayHaveLostWrites:c,repair:o,estimate:i,...l&&{received:n.received}};return n.isUnreadable?{...p,epoch:0,
-    isUnreadable:!0,mayHaveLostWrites:c||a}:a&&(o!=="shortened"||s?.epoch===t.epoch)?{...p,epoch:t.epoch,wasMaster:!0}:{...p,epoch:s?Math.min(s.epoch,r):1}}function lo({
-    replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.epoch,
-    stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?void 0:i;if(o===
-    void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{...i,
-    wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:
-    a.position}function Od(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:l}}:u!==void 0&&!c?{epoch:r,offset:u}:{epoch:e,isWhole:l}}function Md(t){return t.slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
+    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,u=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:l=1/0}=n.received??{},
+    p=l<=r&&l>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:u,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
+    {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:u||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
+    r):1}}function lo({replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
+    maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
+    void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
+    e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.
+    offset?i:a.position}function Od(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
     !t.mayHaveLostWrites?!Ab(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:fp(t.file,e.file)}function fp(t,e){let n=t.epoch===
     e.epoch&&t.offset===e.offset;return Mr(t,e)>=0&&(n||!e.hasGap)}function Ab({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
     offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function mp(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
@@ -353,9 +353,9 @@ data:
     return(0,on.join)(t,xb[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function Ir(t){return(0,on.join)(
     t,"redis.restart")}function jd(t){return(0,on.join)(t,"sentinel","addresses")}function fo(t){return(0,on.join)(t,"redis.pid")}var un=require("node:path");var Mp={epoch:0,offset:0,bytes:1},Tr={epoch:0,offset:0,bytes:0};function lt({data:t}){return t.there&&t.fault===void 0}function Pb({data:t}){return t.there?t.fault!==
     void 0:t.isSetAside===!0}function ze(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Pb(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
-    bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.plan.holdsReplies,
-    repair:r,isUnreadable:s}}function Op({offset:t}){return t>1}function Qe(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===
-    !0}function mo(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var Ud=require("node:fs"),Dp=require("node:fs/promises"),Nr=require("node:path"),Bd=require("node:timers/promises"),Fp=require("node:zlib");var ho=Buffer.from(`*3\r
+    bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isSnapshot:t.data.isSnapshot,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.
+    plan.holdsReplies,repair:r,isUnreadable:s}}function Op({offset:t}){return t>1}function Qe(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
+    void 0&&e.hasStoppedAof===!0}function mo(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var Ud=require("node:fs"),Dp=require("node:fs/promises"),Nr=require("node:path"),Bd=require("node:timers/promises"),Fp=require("node:zlib");var ho=Buffer.from(`*3\r
     $3\r
     SET\r
     $${at.length}\r
@@ -497,22 +497,22 @@ data:
     let s=w.existsSync(Ce(this.dataDir,"incomplete")),o=this.persistent?await le(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Tr,...await this.checkSetAside(
     r)},fingerprint:""};let i=await De(o),a=await Je(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
      of the redis container)`,{foreign:u,fault:l=d?c:void 0}=a,p=o.format==="append-only"?me(Ce(this.dataDir,"outdated")):void 0,f=Fn(a.base&&(0,te.basename)(a.base))>
-    Fn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:Tr,b=this.repairOf(o,a),A={there:y,position:S,outdated:m,repair:b,fault:l,foreign:u,...!y&&await this.checkSetAside(
-    r)},v=y?await Ro(this.dataDir,a):void 0;return{data:{...A,...v&&{received:v}},fingerprint:i,checked:a}}async checkSetAside(e){let n=this.damagedSource();return n?
-    {isSetAside:!0,outdated:!0,position:(await Je(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!w.existsSync(dn(this.dataDir)))
-    return"shortened";let r=me(an(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Z(an(this.dataDir),n);
-    for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,te.join)(this.aofDir,r),d=o<s?(0,te.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;
-    d&&await Z(d,it(a,{start:o,end:s})),await Ne((0,te.join)(this.aofDir,Cr),!1);let c=await w.open(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}
-    this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[ce,ie]){let o=i=>(0,te.join)(
-    this.dir,`${s}${i}.${r}`);n?w.existsSync(o(""))&&await w.rename(o(""),vo(o)):await w.rm(o(""),{recursive:!0,force:!0})}await w.rename(e,`${e}.${r}`),await w.rm(
-    Ce(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){await Ne(Ce(this.dataDir,
-    "outdated"),!1),await $t(this.aofDir,async n=>{await kr(e,(0,te.join)(n,mn)),await Z((0,te.join)(n,hn),""),await Z((0,te.join)(n,we),jn({base:mn,increments:[hn]}))}),
-    await w.rm(e),this.log(g("data-converted",{from:ie,to:ce}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.readdir(n).
-    catch(()=>[])){let s=r===Eo||!this.persistent&&n===this.dir&&r===ie;if(!sR.test(r)&&!s)continue;let o=(0,te.join)(n,r),{size:i}=await w.stat(o).catch(()=>({size:0}));
-    await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Qd(t){let e=(0,te.join)(
-    t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(rR)).finally(()=>n.close())}catch(n){let{code:r}=n;
-    throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full`)}finally{
-    await w.rm(e,{force:!0}).catch(()=>{})}}var Ao=`${ce}.staged`;function mf(t,e){return $t((0,Mt.join)(t,"redis",Ao),e)}function Hr(t){return w.existsSync((0,Mt.join)(t,"redis",Ao))}async function Mo(t){
+    Fn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:Tr,b=this.repairOf(o,a),A=o.format==="snapshot"||void 0,v={there:y,position:S,isSnapshot:A,outdated:m,repair:b,
+    fault:l,foreign:u,...!y&&await this.checkSetAside(r)},E=y?await Ro(this.dataDir,a):void 0;return{data:{...v,...E&&{received:E}},fingerprint:i,checked:a}}async checkSetAside(e){
+    let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await Je(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
+    snapshots&&!w.existsSync(dn(this.dataDir)))return"shortened";let r=me(an(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){
+    await Z(an(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,te.join)(this.aofDir,r),d=o<s?(0,te.join)(this.dir,`${r}\
+    .${o}-${s}.torn`):void 0;d&&await Z(d,it(a,{start:o,end:s})),await Ne((0,te.join)(this.aofDir,Cr),!1);let c=await w.open(a,"r+");try{await c.truncate(o),await c.
+    sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incom\
+    plete";for(let s of[ce,ie]){let o=i=>(0,te.join)(this.dir,`${s}${i}.${r}`);n?w.existsSync(o(""))&&await w.rename(o(""),vo(o)):await w.rm(o(""),{recursive:!0,force:!0})}
+    await w.rename(e,`${e}.${r}`),await w.rm(Ce(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){
+    await Ne(Ce(this.dataDir,"outdated"),!1),await $t(this.aofDir,async n=>{await kr(e,(0,te.join)(n,mn)),await Z((0,te.join)(n,hn),""),await Z((0,te.join)(n,we),jn(
+    {base:mn,increments:[hn]}))}),await w.rm(e),this.log(g("data-converted",{from:ie,to:ce}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.
+    readdir(n).catch(()=>[])){let s=r===Eo||!this.persistent&&n===this.dir&&r===ie;if(!sR.test(r)&&!s)continue;let o=(0,te.join)(n,r),{size:i}=await w.stat(o).catch(
+    ()=>({size:0}));await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Qd(t){
+    let e=(0,te.join)(t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(rR)).finally(()=>n.close())}catch(n){
+    let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
+     not full`)}finally{await w.rm(e,{force:!0}).catch(()=>{})}}var Ao=`${ce}.staged`;function mf(t,e){return $t((0,Mt.join)(t,"redis",Ao),e)}function Hr(t){return w.existsSync((0,Mt.join)(t,"redis",Ao))}async function Mo(t){
     Hr(t)&&await At(t,Ao)}async function hf(t,e,n){let r=(0,Mt.join)(t,"redis"),s=e.there&&e.fault===void 0?await le(t):void 0,o=s&&await qn(t,`replaced-in-epoch-${n}`);
     if(await Z(an(t),"shortened"),await bo(t),s)for(let i of[s.format==="snapshot"?ce:ie,(0,Mt.basename)(s.path)])w.existsSync((0,Mt.join)(r,i))&&await At(t,i);return await w.
     rename((0,Mt.join)(r,Ao),(0,Mt.join)(r,Eo)),o}function Oo({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
@@ -1103,7 +1103,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-agent-f12ae6bd
+  name: cache-agent-5764fbb5
 data:
   agent.cjs.part2: |
     length),c=L(t,i),u=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Cs(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
@@ -1215,10 +1215,10 @@ data:
     n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===0||r.epoch===0)return yM(n,r);let[s,o]=[ly(t),ly(e)];return s.id===o.id?s.offset-o.offset||
     +!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function ly({position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,
     epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",offset:0,since:0}}function yM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.
-    stream.offset-e.stream.offset;if(uy(t,e)||uy(e,t))return Number(t.estimate)-Number(e.estimate);if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??
-    0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
-    return t.file&&e.file?Mr(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function uy(t,e){
-    return[t,e].every(({epoch:r,estimate:s,repair:o})=>r>0&&s&&!o)&&t.wasMaster===!0&&!e.wasMaster&&e.maxEpoch>t.epoch}var my=300,qc=1500,hy={running:3e3,stopped:3e4,loading:6e5},yy=200,gM=1200,gy=300,SM=3e3,vM={servers:200,sentinels:500},wM=100;function Sy(t,e,n,r){let{member:s,
+    stream.offset-e.stream.offset;if(uy(t,e))return-1;if(uy(e,t))return 1;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??
+    0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;return t.file&&e.file?
+    Mr(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function uy(t,e){let{isSnapshot:n,
+    wasMaster:r,epoch:s,estimate:o=0}=t;return!n||!r||e.epoch===0?!1:e.stream?e.stream.offset>o:e.isSnapshot===!0&&e.maxEpoch>s&&Number(e.estimate)>o}var my=300,qc=1500,hy={running:3e3,stopped:3e4,loading:6e5},yy=200,gM=1200,gy=300,SM=3e3,vM={servers:200,sentinels:500},wM=100;function Sy(t,e,n,r){let{member:s,
     own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=yy?bM(t,e.election,n):e.election;return AM(t,{...e,sealedSince:f,election:y},
     n,r)}let u=e.sealedSince!==void 0||e.election!==void 0?r.add("election",EM(t,e,d)):e,l=sy(t,s,d,o,a),p=r.add("detection",l)??i??RM(t,d,o);return p?by(t,u,n,p,r.
     nextNumber):h({failover:u.attempt?{...u,attempt:void 0}:u},l.why)}function bM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Pd(n.ballot,[r,...Q(t)]).

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-9fe727c5
-      ConfigMap/development-agent-f12ae6bd
+      ConfigMap/development-agent-c3e00102
+      ConfigMap/development-agent-5764fbb5
       ConfigMap/development-agent-443aeeca
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-20fd3d95
       ConfigMap/development-verify-9cc479a5
-      Job.batch/development-verify-e67619a1
+      Job.batch/development-verify-aedf76b0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,9 +877,9 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-9fe727c5
+                  name: development-agent-c3e00102
               - configMap:
-                  name: development-agent-f12ae6bd
+                  name: development-agent-5764fbb5
               - configMap:
                   name: development-agent-443aeeca
         - name: auth
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-e67619a1
+  name: development-verify-aedf76b0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-1723f5cc
+        redis-sentinel.cdk8s.io/verifies: development-26412750
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

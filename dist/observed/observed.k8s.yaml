@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-9fe727c5
-      ConfigMap/observed-agent-f12ae6bd
+      ConfigMap/observed-agent-c3e00102
+      ConfigMap/observed-agent-5764fbb5
       ConfigMap/observed-agent-443aeeca
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-20fd3d95
       ConfigMap/observed-verify-9cc479a5
-      Job.batch/observed-verify-09f95b97
+      Job.batch/observed-verify-b04cf34e
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,9 +980,9 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-9fe727c5
+                  name: observed-agent-c3e00102
               - configMap:
-                  name: observed-agent-f12ae6bd
+                  name: observed-agent-5764fbb5
               - configMap:
                   name: observed-agent-443aeeca
         - name: auth
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-09f95b97
+  name: observed-verify-b04cf34e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-74c13887 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-ca547015 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-9fe727c5
-      ConfigMap/production-agent-f12ae6bd
+      ConfigMap/production-agent-c3e00102
+      ConfigMap/production-agent-5764fbb5
       ConfigMap/production-agent-443aeeca
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-20fd3d95
       ConfigMap/production-verify-9cc479a5
-      Job.batch/production-verify-96cce7c5
+      Job.batch/production-verify-ed5e264b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,9 +888,9 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-9fe727c5
+                  name: production-agent-c3e00102
               - configMap:
-                  name: production-agent-f12ae6bd
+                  name: production-agent-5764fbb5
               - configMap:
                   name: production-agent-443aeeca
         - name: auth
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-96cce7c5
+  name: production-verify-ed5e264b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-8447d5b0
+        redis-sentinel.cdk8s.io/verifies: production-8ddbd987
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

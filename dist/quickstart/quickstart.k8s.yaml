@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-9fe727c5
-      ConfigMap/quickstart-agent-f12ae6bd
+      ConfigMap/quickstart-agent-c3e00102
+      ConfigMap/quickstart-agent-5764fbb5
       ConfigMap/quickstart-agent-443aeeca
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-20fd3d95
       ConfigMap/quickstart-verify-9cc479a5
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-c2ad1c52
+      Job.batch/quickstart-verify-e19117dd
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,9 +997,9 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-9fe727c5
+                  name: quickstart-agent-c3e00102
               - configMap:
-                  name: quickstart-agent-f12ae6bd
+                  name: quickstart-agent-5764fbb5
               - configMap:
                   name: quickstart-agent-443aeeca
         - name: auth
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-c2ad1c52
+  name: quickstart-verify-e19117dd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-fb5c62e6
+        redis-sentinel.cdk8s.io/verifies: quickstart-c247def1
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-9fe727c5
-      ConfigMap/secure-agent-f12ae6bd
+      ConfigMap/secure-agent-c3e00102
+      ConfigMap/secure-agent-5764fbb5
       ConfigMap/secure-agent-443aeeca
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-20fd3d95
       ConfigMap/secure-verify-9cc479a5
-      Job.batch/secure-verify-a736dbe4
+      Job.batch/secure-verify-c3ded1fb
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,9 +1010,9 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-9fe727c5
+                  name: secure-agent-c3e00102
               - configMap:
-                  name: secure-agent-f12ae6bd
+                  name: secure-agent-5764fbb5
               - configMap:
                   name: secure-agent-443aeeca
         - name: auth
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-a736dbe4
+  name: secure-verify-c3ded1fb
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-1f9ffe6d
+        redis-sentinel.cdk8s.io/verifies: secure-b7e64bd7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -474,8 +474,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-9fe727c5
-      ConfigMap/shard-a-agent-f12ae6bd
+      ConfigMap/shard-a-agent-c3e00102
+      ConfigMap/shard-a-agent-5764fbb5
       ConfigMap/shard-a-agent-443aeeca
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -848,9 +848,9 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-9fe727c5
+                  name: shard-a-agent-c3e00102
               - configMap:
-                  name: shard-a-agent-f12ae6bd
+                  name: shard-a-agent-5764fbb5
               - configMap:
                   name: shard-a-agent-443aeeca
         - name: auth
@@ -1484,8 +1484,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-9fe727c5
-      ConfigMap/shard-b-agent-f12ae6bd
+      ConfigMap/shard-b-agent-c3e00102
+      ConfigMap/shard-b-agent-5764fbb5
       ConfigMap/shard-b-agent-443aeeca
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -1858,9 +1858,9 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-9fe727c5
+                  name: shard-b-agent-c3e00102
               - configMap:
-                  name: shard-b-agent-f12ae6bd
+                  name: shard-b-agent-5764fbb5
               - configMap:
                   name: shard-b-agent-443aeeca
         - name: auth
@@ -2494,8 +2494,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-9fe727c5
-      ConfigMap/shard-c-agent-f12ae6bd
+      ConfigMap/shard-c-agent-c3e00102
+      ConfigMap/shard-c-agent-5764fbb5
       ConfigMap/shard-c-agent-443aeeca
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
@@ -2868,9 +2868,9 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-9fe727c5
+                  name: shard-c-agent-c3e00102
               - configMap:
-                  name: shard-c-agent-f12ae6bd
+                  name: shard-c-agent-5764fbb5
               - configMap:
                   name: shard-c-agent-443aeeca
         - name: auth

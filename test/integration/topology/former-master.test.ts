@@ -1,14 +1,15 @@
-// In `default`, an election needs no proof. A server that has missed a failover must still not undo the writes since then.
+// In `default`, an election needs no proof. The old data of a former master must still not replace newer data.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
 import { crashAll, startAgentFirst } from './support/all-stopped.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
 
-const VALUES = valuesOf('key', 1, 10, 'after the failover');
+const VALUES = valuesOf('key', 1, 10, 'replicated');
 
 /** Waits until `former` has been replaced, and writes `VALUES` to the new master and its replica. */
 async function writeAfterFailover(rehearsal: Rehearsal, former: string) {
@@ -58,3 +59,24 @@ describe('a former master is not elected', { tags: 'long' }, () => {
     await untilServed(rehearsal, former, VALUES);
   });
 });
+
+it.runIf(canDropPackets())(
+  "a new master's old snapshot does not replace the data of a replica that has not connected yet",
+  { tags: 'long' },
+  async () => {
+    const rehearsal = await rehearsed({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
+    const network = new RehearsalNetwork(rehearsal);
+    onTestFinished(() => network.close());
+    rehearsal.start();
+    const former = await rehearsal.healthy();
+    const replicas = rehearsal.servers.filter((pod) => pod !== former);
+    await writeTo(rehearsal, former, VALUES, replicas);
+    const connect = network.drop(...replicas.map((to) => ({ from: replicas, container: 'redis' as const, to })));
+    await rehearsal.container(former, 'redis').kill();
+    const master = await rehearsal.masterOtherThan(former);
+    await rehearsal.container(master, 'redis').kill();
+    connect();
+    for (const pod of [former, master]) rehearsal.container(pod, 'redis').start();
+    await untilServed(rehearsal, await rehearsal.healthy(), VALUES);
+  },
+);

@@ -11,6 +11,8 @@ export interface StoredData {
   readonly received?: ReceivedPosition;
   /** See `Position.estimate`. */
   readonly estimate?: number;
+  /** See `Position.isSnapshot`. */
+  readonly isSnapshot?: boolean;
   /** Whether the file predates the server's last full sync. */
   readonly isOutdated: boolean;
   /** Whether the server calls fsync before it confirms a write. */
@@ -41,7 +43,7 @@ export function storedPosition({ term }: EpochRecord, ordinal: number, data: Sto
   if (!data) return { epoch: 0, maxEpoch };
   // A later epoch in the file is forged by a client, unless the server has copied the marks of another topology.
   const file = data.file && (data.file.epoch <= maxEpoch || !term.isWritable) ? data.file : undefined;
-  const { repair, estimate } = data;
+  const { repair, estimate, isSnapshot } = data;
   const isMaster = term.master === ordinal && !data.isOutdated;
   // A replica confirms nothing from disk until its file has been rewritten, so the old file has all that it confirmed.
   const isOldFileComplete = data.confirmsFromDisk && term.master !== ordinal && !data.isUnreadable;
@@ -55,6 +57,7 @@ export function storedPosition({ term }: EpochRecord, ordinal: number, data: Sto
     mayHaveLostWrites,
     repair,
     estimate,
+    isSnapshot,
     ...(isReceived && { received: data.received }),
   };
   // The size of a master's file is no upper bound, because it is not comparable with that of a replica's file.

@@ -49,6 +49,8 @@ export interface Position {
   readonly hasReadFile?: boolean;
   /** Whether the data comes from a file that may lack writes that the server had confirmed from memory. */
   readonly mayHaveLostWrites?: boolean;
+  /** Whether the data comes from a snapshot, which can be much older than the server's term. */
+  readonly isSnapshot?: boolean;
   /** Set if the data comes from a file whose end was lost. */
   readonly repair?: Repair;
   /**

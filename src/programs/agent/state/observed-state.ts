@@ -183,6 +183,8 @@ export interface VolumeData {
   readonly there: boolean;
   /** The position of the data file, which shows how up to date it is. The epoch is 0 if the file does not record it. */
   readonly position: FilePosition;
+  /** Whether the data file is a snapshot instead of an AOF. */
+  readonly isSnapshot?: boolean;
   /** Set if the data came from another site, a migration or a restore, and no master has written to it since. */
   readonly received?: ReceivedPosition;
   /** Whether the file predates the server's last full sync, and so may lack writes that the server had confirmed. */

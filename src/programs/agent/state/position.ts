@@ -28,6 +28,7 @@ export function storedData(observed: ObservedState): StoredData | undefined {
     file,
     received: observed.data.received,
     estimate: file ? undefined : estimate,
+    isSnapshot: observed.data.isSnapshot,
     isOutdated,
     isSynced: observed.plan.syncsWrites,
     confirmsFromDisk: observed.plan.holdsReplies,

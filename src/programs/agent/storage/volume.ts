@@ -226,7 +226,17 @@ export class DataDirectory {
     const there = isWritten || !isIncomplete;
     const position = there ? checked.position : NO_DATA;
     const repair = this.repairOf(source, checked);
-    const data = { there, position, outdated, repair, fault, foreign, ...(!there && (await this.checkSetAside(id))) };
+    const isSnapshot = source.format === 'snapshot' || undefined;
+    const data = {
+      there,
+      position,
+      isSnapshot,
+      outdated,
+      repair,
+      fault,
+      foreign,
+      ...(!there && (await this.checkSetAside(id))),
+    };
     const received = there ? await receivedPosition(this.dataDir, checked) : undefined;
     return { data: { ...data, ...(received && { received }) }, fingerprint, checked };
   }

@@ -392,8 +392,8 @@ function asReceived({ position, term }: Promised): ReceivedPosition {
 /** Estimates which server has more data. Unlike `covers`, the result proves nothing. */
 function compareData(one: Position, other: Position): number {
   if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
-  if (isFormerMastersSnapshot(one, other) || isFormerMastersSnapshot(other, one))
-    return Number(one.estimate) - Number(other.estimate);
+  if (isOlderSnapshot(one, other)) return -1;
+  if (isOlderSnapshot(other, one)) return 1;
   if (one.epoch !== other.epoch) return one.epoch - other.epoch;
   const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
   if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
@@ -406,8 +406,14 @@ function compareData(one: Position, other: Position): number {
   return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);
 }
 
-/** Whether both have snapshots, and `replica` has joined a later master. Its snapshot shows no epoch, but may be newer. */
-function isFormerMastersSnapshot(master: Position, replica: Position): boolean {
-  const areSnapshots = [master, replica].every(({ epoch, estimate, repair }) => epoch > 0 && estimate && !repair);
-  return areSnapshots && master.wasMaster === true && !replica.wasMaster && replica.maxEpoch > master.epoch;
+/**
+ * Whether `master` has a snapshot with fewer writes than `other`, which is running, or has joined a later master.
+ *
+ * Invariant: a snapshot does not rank by its volume's term, because it can predate that term and even the first write.
+ */
+function isOlderSnapshot(master: Position, other: Position): boolean {
+  const { isSnapshot, wasMaster, epoch, estimate = 0 } = master;
+  if (!isSnapshot || !wasMaster || other.epoch === 0) return false;
+  if (other.stream) return other.stream.offset > estimate;
+  return other.isSnapshot === true && other.maxEpoch > epoch && Number(other.estimate) > estimate;
 }

@@ -164,7 +164,7 @@ it.each<[string, Election['agents'], string]>([
 });
 
 it("a former master's snapshot ranks by its offset, and the last master's snapshot ranks first", () => {
-  const replica = { epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate: 20 };
+  const replica = { epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, isSnapshot: true, estimate: 20 };
   const masterOf = (epoch: number, estimate: number) => ({
     ...replica,
     epoch,
@@ -175,6 +175,20 @@ it("a former master's snapshot ranks by its offset, and the last master's snapsh
   expect(outcomeOf(false, { promised: [WIPED, masterOf(4, 10), replica] })).toBe('guesses 2');
   expect(outcomeOf(false, { promised: [WIPED, masterOf(4, 30), replica] })).toBe('guesses 1');
   expect(outcomeOf(false, { promised: [masterOf(5, 10), masterOf(4, 30), replica] })).toBe('guesses 0');
+});
+
+describe.each([true, false])("with strict: %s, the last master's snapshot", (strict) => {
+  it.each<[string, number | undefined, Position, number]>([
+    ['loses to a replica that has not connected yet', 10, streamAt(4, 20, { maxEpoch: 5 }), 1],
+    ['loses to a replica whose agent has missed the failover', 10, streamAt(4, 20), 1],
+    ['loses to a running former master with more writes', 10, streamAt(4, 20, { wasMaster: true }), 1],
+    ['loses if it predates all writes', undefined, streamAt(4, 20), 1],
+    ['wins if it has more writes', 30, streamAt(4, 20), 0],
+  ])('%s', (_, estimate, running, winner) => {
+    const snapshot = { epoch: 5, maxEpoch: 5, wasMaster: true, mayHaveLostWrites: true, isSnapshot: true, estimate };
+    const election = { promised: [snapshot, running, WIPED], plan: { syncsWrites: false } };
+    expect(outcomeOf(strict, election)).toBe(`guesses ${winner}`);
+  });
 });
 
 it('a standby that has received nothing since its restart does not wait for a server that is down', () => {
