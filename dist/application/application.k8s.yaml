@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-c3e00102
-      ConfigMap/application-agent-5764fbb5
-      ConfigMap/application-agent-443aeeca
+      ConfigMap/application-agent-b674bd2c
+      ConfigMap/application-agent-ef226e12
+      ConfigMap/application-agent-df9b9f3c
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-c3e00102
+                  name: application-agent-b674bd2c
               - configMap:
-                  name: application-agent-5764fbb5
+                  name: application-agent-ef226e12
               - configMap:
-                  name: application-agent-443aeeca
+                  name: application-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288

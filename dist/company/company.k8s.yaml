@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-c3e00102
-      ConfigMap/company-agent-5764fbb5
-      ConfigMap/company-agent-443aeeca
+      ConfigMap/company-agent-b674bd2c
+      ConfigMap/company-agent-ef226e12
+      ConfigMap/company-agent-df9b9f3c
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-20fd3d95
       ConfigMap/company-verify-9cc479a5
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-9b4254a4
+      Job.batch/company-verify-59edacd2
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-c3e00102
+                  name: company-agent-b674bd2c
               - configMap:
-                  name: company-agent-5764fbb5
+                  name: company-agent-ef226e12
               - configMap:
-                  name: company-agent-443aeeca
+                  name: company-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-9b4254a4
+  name: company-verify-59edacd2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-7e924532
+        redis-sentinel.cdk8s.io/verifies: company-5a988b07
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-c3e00102
-      ConfigMap/development-agent-5764fbb5
-      ConfigMap/development-agent-443aeeca
+      ConfigMap/development-agent-b674bd2c
+      ConfigMap/development-agent-ef226e12
+      ConfigMap/development-agent-df9b9f3c
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-20fd3d95
       ConfigMap/development-verify-9cc479a5
-      Job.batch/development-verify-aedf76b0
+      Job.batch/development-verify-258516b0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-c3e00102
+                  name: development-agent-b674bd2c
               - configMap:
-                  name: development-agent-5764fbb5
+                  name: development-agent-ef226e12
               - configMap:
-                  name: development-agent-443aeeca
+                  name: development-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-aedf76b0
+  name: development-verify-258516b0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-26412750
+        redis-sentinel.cdk8s.io/verifies: development-afe79a6d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

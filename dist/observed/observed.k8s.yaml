@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-c3e00102
-      ConfigMap/observed-agent-5764fbb5
-      ConfigMap/observed-agent-443aeeca
+      ConfigMap/observed-agent-b674bd2c
+      ConfigMap/observed-agent-ef226e12
+      ConfigMap/observed-agent-df9b9f3c
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-20fd3d95
       ConfigMap/observed-verify-9cc479a5
-      Job.batch/observed-verify-b04cf34e
+      Job.batch/observed-verify-3a191a2f
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-c3e00102
+                  name: observed-agent-b674bd2c
               - configMap:
-                  name: observed-agent-5764fbb5
+                  name: observed-agent-ef226e12
               - configMap:
-                  name: observed-agent-443aeeca
+                  name: observed-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-b04cf34e
+  name: observed-verify-3a191a2f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-ca547015 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-4ef53889 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

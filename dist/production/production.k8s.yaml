@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-c3e00102
-      ConfigMap/production-agent-5764fbb5
-      ConfigMap/production-agent-443aeeca
+      ConfigMap/production-agent-b674bd2c
+      ConfigMap/production-agent-ef226e12
+      ConfigMap/production-agent-df9b9f3c
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-20fd3d95
       ConfigMap/production-verify-9cc479a5
-      Job.batch/production-verify-ed5e264b
+      Job.batch/production-verify-de1f866c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-c3e00102
+                  name: production-agent-b674bd2c
               - configMap:
-                  name: production-agent-5764fbb5
+                  name: production-agent-ef226e12
               - configMap:
-                  name: production-agent-443aeeca
+                  name: production-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-ed5e264b
+  name: production-verify-de1f866c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-8ddbd987
+        redis-sentinel.cdk8s.io/verifies: production-9097f99c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-c3e00102
-      ConfigMap/secure-agent-5764fbb5
-      ConfigMap/secure-agent-443aeeca
+      ConfigMap/secure-agent-b674bd2c
+      ConfigMap/secure-agent-ef226e12
+      ConfigMap/secure-agent-df9b9f3c
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-20fd3d95
       ConfigMap/secure-verify-9cc479a5
-      Job.batch/secure-verify-c3ded1fb
+      Job.batch/secure-verify-adf6765a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-c3e00102
+                  name: secure-agent-b674bd2c
               - configMap:
-                  name: secure-agent-5764fbb5
+                  name: secure-agent-ef226e12
               - configMap:
-                  name: secure-agent-443aeeca
+                  name: secure-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-c3ded1fb
+  name: secure-verify-adf6765a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-b7e64bd7
+        redis-sentinel.cdk8s.io/verifies: secure-24d69e04
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-c3e00102
-      ConfigMap/shard-a-agent-5764fbb5
-      ConfigMap/shard-a-agent-443aeeca
+      ConfigMap/shard-a-agent-b674bd2c
+      ConfigMap/shard-a-agent-ef226e12
+      ConfigMap/shard-a-agent-df9b9f3c
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-c3e00102
+                  name: shard-a-agent-b674bd2c
               - configMap:
-                  name: shard-a-agent-5764fbb5
+                  name: shard-a-agent-ef226e12
               - configMap:
-                  name: shard-a-agent-443aeeca
+                  name: shard-a-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-c3e00102
-      ConfigMap/shard-b-agent-5764fbb5
-      ConfigMap/shard-b-agent-443aeeca
+      ConfigMap/shard-b-agent-b674bd2c
+      ConfigMap/shard-b-agent-ef226e12
+      ConfigMap/shard-b-agent-df9b9f3c
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-c3e00102
+                  name: shard-b-agent-b674bd2c
               - configMap:
-                  name: shard-b-agent-5764fbb5
+                  name: shard-b-agent-ef226e12
               - configMap:
-                  name: shard-b-agent-443aeeca
+                  name: shard-b-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-c3e00102
-      ConfigMap/shard-c-agent-5764fbb5
-      ConfigMap/shard-c-agent-443aeeca
+      ConfigMap/shard-c-agent-b674bd2c
+      ConfigMap/shard-c-agent-ef226e12
+      ConfigMap/shard-c-agent-df9b9f3c
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-c3e00102
+                  name: shard-c-agent-b674bd2c
               - configMap:
-                  name: shard-c-agent-5764fbb5
+                  name: shard-c-agent-ef226e12
               - configMap:
-                  name: shard-c-agent-443aeeca
+                  name: shard-c-agent-df9b9f3c
         - name: auth
           secret:
             defaultMode: 288

@@ -39,6 +39,11 @@ export function isInherited({ term, position, streamId, neededOffset = Infinity 
   return reaches(ancestor, own);
 }
 
+/** Returns the offset at which the history of `term` has left a replication stream, or Infinity if it is not known to. */
+export function forkOffset({ ancestry = [] }: Term, replicationId: string): number {
+  return ancestry.find(({ stream }) => stream === shortId(replicationId))?.offset ?? Infinity;
+}
+
 /** Servers that have lost their volumes can help to elect a second master in an epoch that they have forgotten. */
 function isSameTerm(one: Term, other: Term): boolean {
   return one.master === other.master && (one.id ?? other.id) === (other.id ?? one.id);

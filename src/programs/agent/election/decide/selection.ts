@@ -1,5 +1,6 @@
 import { isRestoring } from '../../../../contract/receiving.js';
 import { hasSickDisk, hasSlowDisk } from '../../health/decide/disk-health.js';
+import { forkOffset } from '../../protocol/ancestry.js';
 import { FIRST_EPOCH } from '../../protocol/local-position.js';
 import { isMajority, sizesInForce } from '../../protocol/membership.js';
 import { compareFiles, type Position, type ReceivedPosition } from '../../protocol/position.js';
@@ -7,6 +8,7 @@ import { isElectable } from '../../protocol/rules.js';
 import type { Choice, Term } from '../../protocol/state.js';
 import { withLastWrites } from '../../replication/decide/replication-hints.js';
 import type { AgentReport, ObservedState, ServerCondition } from '../../state/observed-state.js';
+import { hasReplicated } from '../../state/position.js';
 import {
   addressOf,
   isWritable,
@@ -138,12 +140,15 @@ function selectBestEffort(observed: ObservedState, tally: Tally): Selection {
  */
 function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly number[] {
   const { own, best, ranked, promises, missing, expected, since } = tally;
-  const hasTimedOut = observed.now - since >= observed.plan.whenAbandonedAfter;
-  if (hasTimedOut || !protectsData(observed) || best.position.epoch === 0) return [];
+  if (!waitsForData(observed, since) || best.position.epoch === 0) return [];
   // A new volume has only guessed its term, so its promise proves nothing here.
   const hasJoined = ({ term }: AgentReport) => term.master !== undefined;
   if (wasInSync(best) && isElectable(best, promises.filter(hasJoined))) return [];
 
+  // A snapshot that has lost to older data lacks the writes of its own term.
+  const isLaterSnapshot = ({ term, position }: Promised) =>
+    term.isWritable && position.isSnapshot && position.epoch > best.position.epoch;
+  if (ranked.some(isLaterSnapshot)) return missing;
   // A read-only term may not have received any data, so it is enough to have joined that term.
   const epochOf = ({ term, position }: Promised) => (term.isWritable || position.epoch === 0 ? position : term).epoch;
   const newest = Math.max(...ranked.map(epochOf));
@@ -151,6 +156,11 @@ function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly n
   if (later.some(({ term }) => term.epoch > best.term.epoch)) return missing;
   // A server that has joined the last term is only a lagging replica, and does not wait for a lost node.
   return expected.filter((ordinal) => later.some((report) => report === reportOf(observed, own, ordinal)));
+}
+
+/** Whether an election whose servers were sealed at the time `since` still waits for a server with newer data. */
+function waitsForData(observed: ObservedState, since: number): boolean {
+  return protectsData(observed) && observed.now - since < observed.plan.whenAbandonedAfter;
 }
 
 /** Returns the reason to wait if a reachable agent is about to promise. */
@@ -252,6 +262,10 @@ function mayBeAhead(
   const seen = observed.servers.get(address ?? '');
   const info = freshInfo(seen, Math.max(since, now - REPLY_MAX_AGE_MS));
   const isLive = wasInSync(best);
+  const { isSnapshot, estimate = 0 } = best.position;
+  const hasMore = info !== undefined && hasReplicated(info) && info.offset > estimate;
+  // Even a replica that no Sentinel may promote is worth waiting for, because a snapshot can be hours older.
+  if (isSnapshot && hasMore && waitsForData(observed, since)) return true;
   if (info)
     return (
       info.role === 'master' ||
@@ -376,7 +390,7 @@ function compare(one: Promised, other: Promised, { preferred, prompt }: Selectio
 function compareCopies(one: Promised, other: Promised): number {
   const [first, second] = [one.position, other.position];
   if (!(first.received || second.received) || first.epoch === 0 || second.epoch === 0)
-    return compareData(first, second);
+    return Number(hasOlderSnapshot(other, first)) - Number(hasOlderSnapshot(one, second)) || compareData(first, second);
   const [a, b] = [asReceived(one), asReceived(other)];
   if (a.id === b.id) return a.offset - b.offset || Number(!first.received) - Number(!second.received);
   return a.epoch - b.epoch || a.since - b.since;
@@ -392,8 +406,6 @@ function asReceived({ position, term }: Promised): ReceivedPosition {
 /** Estimates which server has more data. Unlike `covers`, the result proves nothing. */
 function compareData(one: Position, other: Position): number {
   if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
-  if (isOlderSnapshot(one, other)) return -1;
-  if (isOlderSnapshot(other, one)) return 1;
   if (one.epoch !== other.epoch) return one.epoch - other.epoch;
   const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
   if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
@@ -411,9 +423,9 @@ function compareData(one: Position, other: Position): number {
  *
  * Invariant: a snapshot does not rank by its volume's term, because it can predate that term and even the first write.
  */
-function isOlderSnapshot(master: Position, other: Position): boolean {
-  const { isSnapshot, wasMaster, epoch, estimate = 0 } = master;
+function hasOlderSnapshot(master: Promised, other: Position): boolean {
+  const { isSnapshot, wasMaster, epoch, estimate = 0 } = master.position;
   if (!isSnapshot || !wasMaster || other.epoch === 0) return false;
-  if (other.stream) return other.stream.offset > estimate;
+  if (other.stream) return Math.min(other.stream.offset, forkOffset(master.term, other.stream.id)) > estimate;
   return other.isSnapshot === true && other.maxEpoch > epoch && Number(other.estimate) > estimate;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { whyNotForce } from '../../../../../../src/programs/agent/election/decide/forced-promotion.js';
 import { selectMaster } from '../../../../../../src/programs/agent/election/decide/selection.js';
+import { ancestryOf } from '../../../../../../src/programs/agent/protocol/ancestry.js';
 import type { Position } from '../../../../../../src/programs/agent/protocol/position.js';
 import type { AgentReport, ServerInfo } from '../../../../../../src/programs/agent/state/observed-state.js';
 import { ballotOf, fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../../support/agent/protocol.js';
@@ -54,6 +55,7 @@ const TORN = { repair: 'torn' } as const;
 const SHORTENED = { repair: 'shortened', mayHaveLostWrites: true } as const;
 const UNREADABLE = { ...WIPED, isUnreadable: true };
 const GAP = { ...UNREADABLE, file: { epoch: 5, offset: 0, bytes: 5, hasGap: true } };
+const MASTER_SNAPSHOT = { epoch: 5, maxEpoch: 5, wasMaster: true, mayHaveLostWrites: true, isSnapshot: true };
 const LATE = { afterMs: 600_000 };
 
 it.each<[string, Partial<Election>, string]>([
@@ -185,10 +187,50 @@ describe.each([true, false])("with strict: %s, the last master's snapshot", (str
     ['loses if it predates all writes', undefined, streamAt(4, 20), 1],
     ['wins if it has more writes', 30, streamAt(4, 20), 0],
   ])('%s', (_, estimate, running, winner) => {
-    const snapshot = { epoch: 5, maxEpoch: 5, wasMaster: true, mayHaveLostWrites: true, isSnapshot: true, estimate };
+    const snapshot = { ...MASTER_SNAPSHOT, estimate };
     const election = { promised: [snapshot, running, WIPED], plan: { syncsWrites: false } };
     expect(outcomeOf(strict, election)).toBe(`guesses ${winner}`);
   });
+});
+
+it.each<[string, number, number, string]>([
+  ['waits if that server has more writes', 20, 0, 'waiting for server 2'],
+  ['stops waiting', 20, LATE.afterMs, 'guesses 0'],
+  ['does not wait if that server has loaded an older snapshot', 5, 0, 'guesses 0'],
+])(
+  "the last master's snapshot, beside a running server with priority 0 and no agent, %s",
+  (_, offset, afterMs, outcome) => {
+    const snapshot = {
+      epoch: 5,
+      maxEpoch: 5,
+      wasMaster: true,
+      mayHaveLostWrites: true,
+      isSnapshot: true,
+      estimate: 10,
+    };
+    const election = {
+      promised: [snapshot, WIPED],
+      agents: { 0: {} },
+      servers: { 2: { priority: 0, offset } },
+      afterMs,
+    };
+    expect(outcomeOf(false, election)).toMatch(outcome);
+  },
+);
+
+it.each([
+  [5, 'guesses 1'],
+  [30, 'guesses 0'],
+])("a snapshot at offset %i is compared only with a partitioned master's replicated writes", (estimate, outcome) => {
+  const former = streamAt(4, 50, { wasMaster: true });
+  const ancestry = ancestryOf({ term: termOf(4, 1), position: streamAt(4, 10) });
+  const agents = { 0: { term: termOf(5, 0, { ancestry }) }, 1: { term: termOf(4, 1) } };
+  expect(outcomeOf(false, { promised: [{ ...MASTER_SNAPSHOT, estimate }, former, WIPED], agents })).toBe(outcome);
+});
+
+it("a replica that outranks the last master's snapshot waits for one that may have synced with that master", () => {
+  const promised = [{ ...MASTER_SNAPSHOT, estimate: 10 }, streamAt(4, 20, { maxEpoch: 5 })];
+  expect(outcomeOf(false, { promised, agents: { 0: {} } })).toMatch('server 2 may have newer data');
 });
 
 it('a standby that has received nothing since its restart does not wait for a server that is down', () => {
