@@ -41,6 +41,16 @@ export async function startArchive(source: BackupSource, root: Store, options: P
   return { archive, events, ended };
 }
 
+/**
+ * Stops an archiver whose recovery window must include all past seconds. A window ends before the second in which its
+ * last segment was closed, and an empty segment is never uploaded, so this needs one more write.
+ */
+export async function stopAfterWrite(archive: Archiver, write: () => Promise<unknown>): Promise<void> {
+  await write();
+  await pastSecond();
+  await archive.stop();
+}
+
 /** Waits for the current second to end, and returns it. */
 export async function pastSecond(): Promise<string> {
   // The archiver must receive the last write within the returned second.

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { PlainServer } from '../mover/support/plain-server.js';
-import { pastSecond, replicated, servers, startArchive, until } from './archive-support.js';
+import { pastSecond, replicated, servers, startArchive, stopAfterWrite, until } from './archive-support.js';
 import { hasRclone } from './real-store.js';
 import { backUp, restored } from './servers.js';
 import { INCARNATION, sourceOf } from './source.js';
@@ -34,7 +34,7 @@ test.skipIf(!hasRclone)(
     await until(() => archive.status.problem === undefined);
     await master.ask('SET', 'after', 'here');
     const after = await pastSecond();
-    await archive.stop();
+    await stopAfterWrite(archive, () => master.ask('SET', 'newer', 'wrong'));
     expect(await (await restored(store, { time: before })).ask('KEYS', '*')).toEqual(['before']);
     expect(await (await restored(store, { time: within })).ask('DBSIZE')).toBe(2);
     expect(await (await restored(store, { time: after })).ask('KEYS', '*')).toEqual(['after']);

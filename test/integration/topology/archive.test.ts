@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { pastSecond, startArchive } from '../backup/archive-support.js';
+import { pastSecond, startArchive, stopAfterWrite } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';
 import { restored } from '../backup/servers.js';
 import { realStore } from '../backup/store.js';
@@ -28,7 +28,7 @@ it.skipIf(!hasRclone)(
       await rehearsal.replacePod(pod);
       await write(await rehearsal.healthy());
     }
-    await archive.stop();
+    await stopAfterWrite(archive, async () => rehearsal.view.redis(await rehearsal.healthy(), 'INCR', 'total'));
     expect(events.map(({ event }) => event)).not.toContain('gap');
     for (const { time, total } of known) {
       expect([time, await (await restored(store, { time })).ask('GET', 'total')]).toEqual([time, total]);

@@ -1,5 +1,6 @@
 // @module-tag long
 // In a scale-down, a replaced pod can discover a pod that is still shutting down.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile, Sentinels } from '../../../src/index.js';
@@ -37,9 +38,14 @@ it('separate Sentinels restart one at a time', async () => {
   );
   const pods = rehearsal.sentinels.slice(0, 2);
   const kills = () => pods.reduce((sum, pod) => sum + timesLogged(rehearsal, pod, 'stale-peer'), 0);
+  // A restart can take only 0.2 s, so both could fit between two polls.
+  const containers = pods.map((pod) => rehearsal.container(pod, 'sentinel'));
+  for (const container of containers) container.hold();
   for (const pod of pods) await announceDepartedSentinel(rehearsal, pod);
   await expect.poll(kills, UNTIL_FORGOTTEN).toBe(1);
   const first = pods.find((pod) => timesLogged(rehearsal, pod, 'stale-peer') > 0) ?? '';
+  await sleep(10_000); // The kubelet's first back-off.
+  for (const container of containers) container.release();
   const peersOfFirst = async () =>
     sentinelPeers(await rehearsal.view.sentinel(first, 'SENTINEL', 'SENTINELS', 'mymaster'));
   await expect.poll(peersOfFirst, SOON).toHaveLength(2);
