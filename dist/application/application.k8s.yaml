@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-b674bd2c
-      ConfigMap/application-agent-ef226e12
-      ConfigMap/application-agent-df9b9f3c
+      ConfigMap/application-agent-6864b141
+      ConfigMap/application-agent-d346f0fe
+      ConfigMap/application-agent-c8b7cda8
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-b674bd2c
+                  name: application-agent-6864b141
               - configMap:
-                  name: application-agent-ef226e12
+                  name: application-agent-d346f0fe
               - configMap:
-                  name: application-agent-df9b9f3c
+                  name: application-agent-c8b7cda8
         - name: auth
           secret:
             defaultMode: 288

@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-b674bd2c
-      ConfigMap/cache-agent-ef226e12
-      ConfigMap/cache-agent-df9b9f3c
+      ConfigMap/cache-agent-6864b141
+      ConfigMap/cache-agent-d346f0fe
+      ConfigMap/cache-agent-c8b7cda8
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-20fd3d95
       ConfigMap/cache-verify-9cc479a5
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-094d2e5d
+      Job.batch/cache-verify-0037a6c1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-b674bd2c
+                  name: cache-agent-6864b141
               - configMap:
-                  name: cache-agent-ef226e12
+                  name: cache-agent-d346f0fe
               - configMap:
-                  name: cache-agent-df9b9f3c
+                  name: cache-agent-c8b7cda8
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-094d2e5d
+  name: cache-verify-0037a6c1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-0f9672f4
+        redis-sentinel.cdk8s.io/verifies: cache-7b61b5d8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-b674bd2c
-      ConfigMap/development-agent-ef226e12
-      ConfigMap/development-agent-df9b9f3c
+      ConfigMap/development-agent-6864b141
+      ConfigMap/development-agent-d346f0fe
+      ConfigMap/development-agent-c8b7cda8
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-20fd3d95
       ConfigMap/development-verify-9cc479a5
-      Job.batch/development-verify-258516b0
+      Job.batch/development-verify-9c32b268
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-b674bd2c
+                  name: development-agent-6864b141
               - configMap:
-                  name: development-agent-ef226e12
+                  name: development-agent-d346f0fe
               - configMap:
-                  name: development-agent-df9b9f3c
+                  name: development-agent-c8b7cda8
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-258516b0
+  name: development-verify-9c32b268
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-afe79a6d
+        redis-sentinel.cdk8s.io/verifies: development-5cbafe4f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-b674bd2c
-      ConfigMap/observed-agent-ef226e12
-      ConfigMap/observed-agent-df9b9f3c
+      ConfigMap/observed-agent-6864b141
+      ConfigMap/observed-agent-d346f0fe
+      ConfigMap/observed-agent-c8b7cda8
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-20fd3d95
       ConfigMap/observed-verify-9cc479a5
-      Job.batch/observed-verify-3a191a2f
+      Job.batch/observed-verify-b6e189f6
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-b674bd2c
+                  name: observed-agent-6864b141
               - configMap:
-                  name: observed-agent-ef226e12
+                  name: observed-agent-d346f0fe
               - configMap:
-                  name: observed-agent-df9b9f3c
+                  name: observed-agent-c8b7cda8
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-3a191a2f
+  name: observed-verify-b6e189f6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-4ef53889 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-7b13d075 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

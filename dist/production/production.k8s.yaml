@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-b674bd2c
-      ConfigMap/production-agent-ef226e12
-      ConfigMap/production-agent-df9b9f3c
+      ConfigMap/production-agent-6864b141
+      ConfigMap/production-agent-d346f0fe
+      ConfigMap/production-agent-c8b7cda8
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-20fd3d95
       ConfigMap/production-verify-9cc479a5
-      Job.batch/production-verify-de1f866c
+      Job.batch/production-verify-9ea054d0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-b674bd2c
+                  name: production-agent-6864b141
               - configMap:
-                  name: production-agent-ef226e12
+                  name: production-agent-d346f0fe
               - configMap:
-                  name: production-agent-df9b9f3c
+                  name: production-agent-c8b7cda8
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-de1f866c
+  name: production-verify-9ea054d0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-9097f99c
+        redis-sentinel.cdk8s.io/verifies: production-0a53d158
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

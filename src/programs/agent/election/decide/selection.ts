@@ -140,7 +140,8 @@ function selectBestEffort(observed: ObservedState, tally: Tally): Selection {
  */
 function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly number[] {
   const { own, best, ranked, promises, missing, expected, since } = tally;
-  if (!waitsForData(observed, since) || best.position.epoch === 0) return [];
+  const hasTimedOut = observed.now - since >= observed.plan.whenAbandonedAfter;
+  if (hasTimedOut || !protectsData(observed) || best.position.epoch === 0) return [];
   // A new volume has only guessed its term, so its promise proves nothing here.
   const hasJoined = ({ term }: AgentReport) => term.master !== undefined;
   if (wasInSync(best) && isElectable(best, promises.filter(hasJoined))) return [];
@@ -156,11 +157,6 @@ function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly n
   if (later.some(({ term }) => term.epoch > best.term.epoch)) return missing;
   // A server that has joined the last term is only a lagging replica, and does not wait for a lost node.
   return expected.filter((ordinal) => later.some((report) => report === reportOf(observed, own, ordinal)));
-}
-
-/** Whether an election whose servers were sealed at the time `since` still waits for a server with newer data. */
-function waitsForData(observed: ObservedState, since: number): boolean {
-  return protectsData(observed) && observed.now - since < observed.plan.whenAbandonedAfter;
 }
 
 /** Returns the reason to wait if a reachable agent is about to promise. */
@@ -200,7 +196,9 @@ function selectRequested(
 /** Returns the candidates, best first. A suspect keeps its rank unless a server with current data can replace it. */
 function rank(input: SelectionInput): Promised[] {
   const { promises, suspects = [] } = input;
-  const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, input));
+  const usable = promises.filter(({ server }) => server !== 'incompatible');
+  const isOutdated = (one: Promised) => Number(usable.some((other) => hasOlderSnapshot(one, other.position)));
+  const ranked = [...usable].sort((a, b) => isOutdated(a) - isOutdated(b) || compare(b, a, input));
   const others = ranked.filter(({ ordinal }) => !suspects.includes(ordinal));
   const [next] = others;
   const isLastMaster = next?.position.wasMaster && next.position.epoch === ranked[0]?.position.epoch;
@@ -265,7 +263,7 @@ function mayBeAhead(
   const { isSnapshot, estimate = 0 } = best.position;
   const hasMore = info !== undefined && hasReplicated(info) && info.offset > estimate;
   // Even a replica that no Sentinel may promote is worth waiting for, because a snapshot can be hours older.
-  if (isSnapshot && hasMore && waitsForData(observed, since)) return true;
+  if (isSnapshot && hasMore && protectsData(observed)) return true;
   if (info)
     return (
       info.role === 'master' ||
@@ -390,7 +388,7 @@ function compare(one: Promised, other: Promised, { preferred, prompt }: Selectio
 function compareCopies(one: Promised, other: Promised): number {
   const [first, second] = [one.position, other.position];
   if (!(first.received || second.received) || first.epoch === 0 || second.epoch === 0)
-    return Number(hasOlderSnapshot(other, first)) - Number(hasOlderSnapshot(one, second)) || compareData(first, second);
+    return compareData(first, second);
   const [a, b] = [asReceived(one), asReceived(other)];
   if (a.id === b.id) return a.offset - b.offset || Number(!first.received) - Number(!second.received);
   return a.epoch - b.epoch || a.since - b.since;
@@ -424,8 +422,8 @@ function compareData(one: Position, other: Position): number {
  * Invariant: a snapshot does not rank by its volume's term, because it can predate that term and even the first write.
  */
 function hasOlderSnapshot(master: Promised, other: Position): boolean {
-  const { isSnapshot, wasMaster, epoch, estimate = 0 } = master.position;
-  if (!isSnapshot || !wasMaster || other.epoch === 0) return false;
+  const { isSnapshot, wasMaster, received, epoch, estimate = 0 } = master.position;
+  if (!isSnapshot || !wasMaster || received || other.received || other.epoch === 0) return false;
   if (other.stream) return Math.min(other.stream.offset, forkOffset(master.term, other.stream.id)) > estimate;
   return other.isSnapshot === true && other.maxEpoch > epoch && Number(other.estimate) > estimate;
 }

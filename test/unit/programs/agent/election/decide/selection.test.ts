@@ -179,6 +179,22 @@ it("a former master's snapshot ranks by its offset, and the last master's snapsh
   expect(outcomeOf(false, { promised: [masterOf(5, 10), masterOf(4, 30), replica] })).toBe('guesses 0');
 });
 
+it.each(['012', '021', '102', '120', '201', '210'])('an outdated snapshot loses with the ordinals %s', (order) => {
+  const positions = [
+    { ...MASTER_SNAPSHOT, epoch: 4, maxEpoch: 4, estimate: 30 },
+    { ...MASTER_SNAPSHOT, estimate: 10 },
+    streamAt(3, 20),
+  ];
+  const promised = [...order].map((index) => positions[Number(index)]);
+  expect(outcomeOf(false, { promised })).toBe(`guesses ${order.indexOf('0')}`);
+});
+
+it("an operator can choose the last master's snapshot instead of a running server without an agent", () => {
+  const promised = [WIPED, { ...MASTER_SNAPSHOT, estimate: 10 }];
+  const servers = { 2: { priority: 0, offset: 20 } };
+  expect(outcomeOf(false, { promised, agents: { 0: {} }, servers, isForced: true })).toBe('forces 1');
+});
+
 describe.each([true, false])("with strict: %s, the last master's snapshot", (strict) => {
   it.each<[string, number | undefined, Position, number]>([
     ['loses to a replica that has not connected yet', 10, streamAt(4, 20, { maxEpoch: 5 }), 1],
@@ -195,19 +211,12 @@ describe.each([true, false])("with strict: %s, the last master's snapshot", (str
 
 it.each<[string, number, number, string]>([
   ['waits if that server has more writes', 20, 0, 'waiting for server 2'],
-  ['stops waiting', 20, LATE.afterMs, 'guesses 0'],
+  ['keeps waiting after the timeout for a missing server', 20, LATE.afterMs, 'waiting for server 2'],
   ['does not wait if that server has loaded an older snapshot', 5, 0, 'guesses 0'],
 ])(
   "the last master's snapshot, beside a running server with priority 0 and no agent, %s",
   (_, offset, afterMs, outcome) => {
-    const snapshot = {
-      epoch: 5,
-      maxEpoch: 5,
-      wasMaster: true,
-      mayHaveLostWrites: true,
-      isSnapshot: true,
-      estimate: 10,
-    };
+    const snapshot = { ...MASTER_SNAPSHOT, estimate: 10 };
     const election = {
       promised: [snapshot, WIPED],
       agents: { 0: {} },
