@@ -96,10 +96,11 @@ it('a switchover moves the master to the named pod', async () => {
 it('the logs explain a crash with a damaged append-only file, and the damaged copy is deleted', async () => {
   await shell.must('cdkrs switchover production --to production-1');
   await production.script('production-1', 'redis', `${PAUSE_SERVER}; ${APPEND_UNKNOWN_COMMAND}; ${KILL_SERVER}`, []);
+  // The log is read during the back-off, because the kubelet can remove a container as soon as its successor is created.
+  await shell.until(example('docs/runbooks.md', '--previous'), /Unknown command/);
   await shell.until('kubectl logs production-1 -c agent', /data-moved-aside/);
   await healthy();
   expect(await shell.must(example('docs/runbooks.md', 'describe pod'))).toContain('reason=server-exited');
-  expect(await shell.must(example('docs/runbooks.md', '--previous'))).toContain('Unknown command');
   expect(await shell.must(example('docs/runbooks.md', 'appendonlydir.damaged'))).toContain('.aof');
   expect(await shell.must('kubectl exec production-1 -c redis -- ls /data/redis')).not.toContain('damaged');
 });
