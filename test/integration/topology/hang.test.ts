@@ -20,7 +20,7 @@ it('kills a hung strict master before the failover, but not one that stalls for 
   expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
 
   const epoch = await epochOf(rehearsal, master);
-  const writer = rehearsal.writer();
+  const writer = rehearsal.writer({ confirm: true });
   await acknowledged(rehearsal, writer, 200);
   rehearsal.killServer(master, 'SIGSTOP');
   const heir = await rehearsal.masterOtherThan(master);
@@ -30,7 +30,9 @@ it('kills a hung strict master before the failover, but not one that stalls for 
   expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
   expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
   await acknowledged(rehearsal, writer, 100);
-  expect(await writer.report()).toMatchObject({ lost: 0 });
+  // A master can hang after it has replied to a write, but before it has sent that write to a replica.
+  expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+  expect(masterTerms(writer.acks.filter(({ confirmed }) => confirmed))).toEqual([master, heir]);
   expect(masterTerms(writer.acks)).toEqual([master, heir]);
 });
 
