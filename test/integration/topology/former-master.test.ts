@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
+import { untilLogged } from './support/agent.js';
 import { crashAll, startAgentFirst } from './support/all-stopped.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
@@ -60,23 +61,42 @@ describe('a former master is not elected', { tags: 'long' }, () => {
   });
 });
 
-it.runIf(canDropPackets())(
-  "a new master's old snapshot does not replace the data of a replica that has not connected yet",
-  { tags: 'long' },
-  async () => {
-    const rehearsal = await rehearsed({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
-    const network = new RehearsalNetwork(rehearsal);
-    onTestFinished(() => network.close());
-    rehearsal.start();
-    const former = await rehearsal.healthy();
-    const replicas = rehearsal.servers.filter((pod) => pod !== former);
-    await writeTo(rehearsal, former, VALUES, replicas);
-    const connect = network.drop(...replicas.map((to) => ({ from: replicas, container: 'redis' as const, to })));
-    await rehearsal.container(former, 'redis').kill();
-    const master = await rehearsal.masterOtherThan(former);
+/** Fails over a topology that has only empty snapshots. The replica cannot reach the new master until `connect`. */
+async function failOverWithOldSnapshots() {
+  const rehearsal = await rehearsed({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
+  const network = new RehearsalNetwork(rehearsal);
+  onTestFinished(() => network.close());
+  rehearsal.start();
+  const former = await rehearsal.healthy();
+  const replicas = rehearsal.servers.filter((pod) => pod !== former);
+  await writeTo(rehearsal, former, VALUES, replicas);
+  const connect = network.drop(...replicas.map((to) => ({ from: replicas, container: 'redis' as const, to })));
+  await rehearsal.container(former, 'redis').kill();
+  const master = await rehearsal.masterOtherThan(former);
+  const replica = replicas.find((pod) => pod !== master) as string;
+  return { rehearsal, former, master, replica, connect };
+}
+
+describe.runIf(canDropPackets())("a new master's old snapshot does not replace the data", { tags: 'long' }, () => {
+  it('of a replica that has not connected yet', async () => {
+    const { rehearsal, former, master, connect } = await failOverWithOldSnapshots();
     await rehearsal.container(master, 'redis').kill();
     connect();
     for (const pod of [former, master]) rehearsal.container(pod, 'redis').start();
     await untilServed(rehearsal, await rehearsal.healthy(), VALUES);
-  },
-);
+  });
+
+  it('of such a replica whose agent is down for more than 2 min', async () => {
+    const { rehearsal, former, master, replica, connect } = await failOverWithOldSnapshots();
+    await rehearsal.container(replica, 'agent').kill();
+    // Otherwise, the Sentinels promote the replica after about 20 s.
+    await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'replica-priority', '0');
+    await rehearsal.container(master, 'redis').kill();
+    connect();
+    for (const pod of [former, master]) rehearsal.container(pod, 'redis').start();
+    await untilLogged(rehearsal, 'the election is waiting for', [former]);
+    await sleep(130_000); // The election's other waits for newer data end after 2 min.
+    rehearsal.container(replica, 'agent').start();
+    await untilServed(rehearsal, await rehearsal.healthy(), VALUES);
+  });
+});
