@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-6864b141
-      ConfigMap/application-agent-d346f0fe
-      ConfigMap/application-agent-c8b7cda8
+      ConfigMap/application-agent-9732274f
+      ConfigMap/application-agent-8e575076
+      ConfigMap/application-agent-d20abfc3
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-6864b141
+                  name: application-agent-9732274f
               - configMap:
-                  name: application-agent-d346f0fe
+                  name: application-agent-8e575076
               - configMap:
-                  name: application-agent-c8b7cda8
+                  name: application-agent-d20abfc3
         - name: auth
           secret:
             defaultMode: 288

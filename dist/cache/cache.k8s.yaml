@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-6864b141
-      ConfigMap/cache-agent-d346f0fe
-      ConfigMap/cache-agent-c8b7cda8
+      ConfigMap/cache-agent-9732274f
+      ConfigMap/cache-agent-8e575076
+      ConfigMap/cache-agent-d20abfc3
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-20fd3d95
       ConfigMap/cache-verify-9cc479a5
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-0037a6c1
+      Job.batch/cache-verify-0d5ecb16
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-6864b141
+                  name: cache-agent-9732274f
               - configMap:
-                  name: cache-agent-d346f0fe
+                  name: cache-agent-8e575076
               - configMap:
-                  name: cache-agent-c8b7cda8
+                  name: cache-agent-d20abfc3
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-0037a6c1
+  name: cache-verify-0d5ecb16
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-7b61b5d8
+        redis-sentinel.cdk8s.io/verifies: cache-a0ea653c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-6864b141
-      ConfigMap/company-agent-d346f0fe
-      ConfigMap/company-agent-c8b7cda8
+      ConfigMap/company-agent-9732274f
+      ConfigMap/company-agent-8e575076
+      ConfigMap/company-agent-d20abfc3
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-20fd3d95
       ConfigMap/company-verify-9cc479a5
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-0f4a214d
+      Job.batch/company-verify-bc7af54d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-6864b141
+                  name: company-agent-9732274f
               - configMap:
-                  name: company-agent-d346f0fe
+                  name: company-agent-8e575076
               - configMap:
-                  name: company-agent-c8b7cda8
+                  name: company-agent-d20abfc3
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-0f4a214d
+  name: company-verify-bc7af54d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-ed5c60cc
+        redis-sentinel.cdk8s.io/verifies: company-e2d777b6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-6864b141
-      ConfigMap/quickstart-agent-d346f0fe
-      ConfigMap/quickstart-agent-c8b7cda8
+      ConfigMap/quickstart-agent-9732274f
+      ConfigMap/quickstart-agent-8e575076
+      ConfigMap/quickstart-agent-d20abfc3
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-20fd3d95
       ConfigMap/quickstart-verify-9cc479a5
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-4c5919e0
+      Job.batch/quickstart-verify-f0baa1f1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-6864b141
+                  name: quickstart-agent-9732274f
               - configMap:
-                  name: quickstart-agent-d346f0fe
+                  name: quickstart-agent-8e575076
               - configMap:
-                  name: quickstart-agent-c8b7cda8
+                  name: quickstart-agent-d20abfc3
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-4c5919e0
+  name: quickstart-verify-f0baa1f1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-ea8dfbd2
+        redis-sentinel.cdk8s.io/verifies: quickstart-322c3cf5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-6864b141
-      ConfigMap/secure-agent-d346f0fe
-      ConfigMap/secure-agent-c8b7cda8
+      ConfigMap/secure-agent-9732274f
+      ConfigMap/secure-agent-8e575076
+      ConfigMap/secure-agent-d20abfc3
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-20fd3d95
       ConfigMap/secure-verify-9cc479a5
-      Job.batch/secure-verify-24e4fc26
+      Job.batch/secure-verify-383c3e78
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-6864b141
+                  name: secure-agent-9732274f
               - configMap:
-                  name: secure-agent-d346f0fe
+                  name: secure-agent-8e575076
               - configMap:
-                  name: secure-agent-c8b7cda8
+                  name: secure-agent-d20abfc3
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-24e4fc26
+  name: secure-verify-383c3e78
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-2d1adac0
+        redis-sentinel.cdk8s.io/verifies: secure-22fe2f83
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -50,13 +50,17 @@ export function sequenceOf(name: string | undefined): number {
   return Number(FILE_NAME.exec(name ?? '')?.[1]);
 }
 
+/** Returns the base and incremental files among `names`, oldest first. */
+function inSequence(names: readonly string[]): string[] {
+  return names.filter((name) => FILE_NAME.test(name)).sort((one, other) => sequenceOf(one) - sequenceOf(other));
+}
+
 /**
  * Returns the files that make up the AOF in `folder`. If the manifest is damaged, the result has a `fault`, and the files
  * are inferred from their names.
  */
 export async function listFiles(folder: string): Promise<AppendOnlyFiles & { readonly fault?: string }> {
-  const names = (await disk.readdir(folder)).filter((name) => FILE_NAME.test(name));
-  names.sort((one, other) => sequenceOf(one) - sequenceOf(other));
+  const names = inSequence(await disk.readdir(folder));
   const bases = names.filter((name) => name.includes('.base.'));
   const increments = names.filter((name) => name.includes('.incr.'));
   // Two base files exist only at the end of a rewrite, which supersedes all incremental files but the last.
@@ -126,10 +130,16 @@ export async function sizeWithoutZeros(path: string): Promise<number> {
 /**
  * Whether the server is writing the first AOF after a full sync. During that rewrite, unlike any other, the server appends
  * to a temporary file, and a restart would load the data from before the sync.
+ *
+ * **Invariant: the new data is on disk only once the manifest lists it.** The server renames the temporary file earlier.
  */
 export function isWritingFirstAof(dataDir: string): boolean {
   try {
-    return disk.readdirSync(join(dataDir, 'redis', AOF_DIR)).some((name) => /^temp-.*\.incr$/.test(name));
+    const folder = join(dataDir, 'redis', AOF_DIR);
+    const names = disk.readdirSync(folder);
+    if (names.some((name) => /^temp-.*\.incr$/.test(name))) return true;
+    const newest = inSequence(names).findLast((name) => name.includes('.incr.'));
+    return newest !== undefined && !disk.readFileSync(join(folder, MANIFEST), 'utf8').includes(newest);
   } catch {
     return true;
   }

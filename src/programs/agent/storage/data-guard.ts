@@ -17,6 +17,7 @@ import {
   describeFiles,
   describeMemory,
   hasCurrentData,
+  hasOtherStream,
   isCovered,
   isRewrite,
   withAncestry,
@@ -182,7 +183,12 @@ export class DataGuard {
     }).catch(explainWait);
   }
 
-  /** Keeps any files that a sync has replaced, and holds the current ones. */
+  /**
+   * Keeps any files that a sync has replaced, and holds the current ones.
+   *
+   * **Invariant: the note never describes the data of a sync while the files from before that sync are held.** Otherwise,
+   * their replacement would pass for a rewrite.
+   */
   private async holdCurrentFiles(lastInfo?: ServerInfo): Promise<void> {
     const { held, props } = this;
     const version = await held.currentVersion();
@@ -194,16 +200,22 @@ export class DataGuard {
     if (!record || !hasStableFiles(info)) throw new Error('the server has not written its data to disk yet');
     if (info.role === 'replica' && info.streamOffset === undefined && !this.note && !hasData(observed)) return;
     this.note ??= held.readNote();
-    if (isNew && (await held.areReplaced())) {
-      if ((await held.currentVersion()) !== version) throw new Error('the server is rewriting its files');
-      await (this.note && isRewrite(this.note, info) ? held.release() : this.keepHeld());
-    }
+    const areReplaced = isNew && (await held.areReplaced());
+    if ((await held.currentVersion()) !== version || (!areReplaced && this.awaitsSyncedFiles(info)))
+      throw new Error('the server is rewriting its files');
+    if (areReplaced) await (this.note && isRewrite(this.note, info) ? held.release() : this.keepHeld());
     if (isNew) await held.hold(false, version);
     const described = describeMemory(observed, record, info, this.note);
     this.note =
       described.stream && described.stream.id === this.discardedId ? { ...described, isExpendable: true } : described;
     const textOf = (note?: DataNote) => JSON.stringify(note, (key, value) => (key === 'offset' ? 0 : value));
     if (textOf(this.note) !== textOf(held.readNote())) await held.writeNote(this.note);
+  }
+
+  /** Whether the server has had a full sync, and a rewrite or a conversion to snapshots has yet to replace the held AOF. */
+  private awaitsSyncedFiles(info: ServerInfo): boolean {
+    const { held, note, props } = this;
+    return (info.rewriting || props.snapshots) && !!note && hasOtherStream(note, info) && held.isAof;
   }
 
   /** Whether the current file is a snapshot of the data of `note`, such as the one that a server saves when it exits. */

@@ -26,6 +26,10 @@ export class HeldFiles {
     return disk.existsSync(this.folder) ? sourceIn(this.folder) : undefined;
   }
 
+  get isAof(): boolean {
+    return this.source?.format === 'append-only';
+  }
+
   /** Returns a value that changes whenever the server adds or replaces a file, or undefined if it has no files. */
   async currentVersion(): Promise<string | undefined> {
     return versionOf(await newestSource(this.dataDir));

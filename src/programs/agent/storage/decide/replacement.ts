@@ -80,6 +80,11 @@ export function isRewrite(note: DataNote, info: ServerInfo): boolean {
   );
 }
 
+/** Whether a replica has received data that does not continue that of `note`. */
+export function hasOtherStream(note: DataNote, info: ServerInfo): boolean {
+  return info.role === 'replica' && info.streamOffset !== undefined && !continuesStream(note, info);
+}
+
 /** Whether the data at this position includes that of `note`. Only a partial resync or a promotion sets `previousId`. */
 export function continuesStream(
   { stream }: DataNote,

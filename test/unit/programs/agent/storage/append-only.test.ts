@@ -4,11 +4,18 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../../src/contract/agent-keys.js';
-import { listFiles, readManifest } from '../../../../../src/programs/agent/storage/append-only.js';
+import {
+  formatManifest,
+  isWritingFirstAof,
+  listFiles,
+  MANIFEST,
+  readManifest,
+} from '../../../../../src/programs/agent/storage/append-only.js';
 import { formatChecked } from '../../../../../src/programs/agent/storage/durable-files.js';
 import { CHECKSUMS_FILE, checkIncrements } from '../../../../../src/programs/agent/storage/increments.js';
 import { markCommands } from '../../../../../src/programs/agent/storage/marks.js';
 import { temporary } from '../../../../support/agent/engine.js';
+import { volumeWith } from '../../../../support/agent/faulty-disk.js';
 
 const command = (...words: string[]) =>
   [`*${words.length}`, ...words.flatMap((word) => [`$${word.length}`, word])].map((line) => `${line}\r\n`).join('');
@@ -247,5 +254,27 @@ describe('a manifest', () => {
     ['is about to list the files of a full sync', { 'appendonly.aof.2.base.rdb': 'base' }],
   ])('is intact if it %s', async (_, files) => {
     expect(await listFiles(folderWith(LINES.slice(0, 2).join(''), files))).toEqual({ base: BASE, increments: [FIRST] });
+  });
+});
+
+describe('isWritingFirstAof', () => {
+  const [OLD_BASE, OLD] = ['appendonly.aof.9.base.rdb', 'appendonly.aof.9.incr.aof'];
+  const [NEW_BASE, NEW] = ['appendonly.aof.10.base.rdb', 'appendonly.aof.10.incr.aof'];
+  const TEMPORARY = 'temp-appendonly.aof.incr';
+
+  it.each<[boolean, string, string[], string[]]>([
+    [true, 'after a full sync', [OLD_BASE, OLD], [TEMPORARY]],
+    [true, 'once the base file has been renamed', [OLD_BASE, OLD], [NEW_BASE, TEMPORARY]],
+    [true, 'once both files have been renamed', [OLD_BASE, OLD], [NEW_BASE, NEW]],
+    [true, 'before the first manifest', [], [NEW_BASE, NEW]],
+    [false, 'once the manifest has been replaced', [NEW_BASE, NEW], [OLD_BASE, OLD]],
+    [false, 'during an ordinary rewrite', [OLD_BASE, OLD, NEW], []],
+    [false, 'at the end of an ordinary rewrite', [OLD_BASE, OLD, NEW], [NEW_BASE]],
+  ])('is %s %s', (expected, _, listed, unlisted) => {
+    const [base, ...increments] = listed;
+    const files = [...listed, ...unlisted].map((name) => [name, '']);
+    if (base) files.push([MANIFEST, formatManifest({ base, increments })]);
+    const dir = volumeWith(Object.fromEntries(files.map(([name, text]) => [`redis/appendonlydir/${name}`, text])));
+    expect(isWritingFirstAof(dir)).toBe(expected);
   });
 });

@@ -75,35 +75,43 @@ describe('the guard of a replica', () => {
     readFileSync(join(dir, 'redis', folder, FIRST_INCREMENT), 'latin1');
 
   /** The pod is stopped with the files of epoch 3. Server 2 is the master of `next`. */
-  function guarding(dir: string, next = wonBy(fileAt(3, 9))) {
+  function guarding(dir: string, next = wonBy(fileAt(3, 9)), snapshots = false) {
     const record = { ...recordOf(4, 2), term: next };
     const agents = new Map([[2, { report: reportOf(2, record), receivedAt: 0 }]]);
     const data = { there: true, position: { epoch: 3, offset: 10, bytes: 0 } };
     const scene = new Scene({ me: 's1' }).serverIs('waiting', 0);
     let observed: ObservedState = { ...scene.observed(), agents, data, epochRecord: recordOf(3, 0) };
+    const server = { info: async () => runningInfo(observed) as ServerInfo, save: async () => {} };
     const guard = new DataGuard({
       dataDir: dir,
-      snapshots: false,
-      server: { info: async () => runningInfo(observed) as ServerInfo, save: async () => {} },
+      snapshots,
+      server,
       observed: () => observed,
       log: () => {},
       isChosen: () => false,
     });
-    /** Replaces the AOF as the server does, and lets the guard notice. */
-    const replaceFiles = async (base: number, replicationId: string) => {
+    const reportSynced = (info: Partial<ServerInfo>) => {
+      const running = scene
+        .serverIs('running', 0)
+        .says('s1', { role: 'replica', master: 's2', linkUp: true, isOnDisk: true, streamOffset: 20, ...info })
+        .advance(2000)
+        .askAll();
+      observed = { ...running.observed(), agents, data, epochRecord: record };
+    };
+    /** Replaces the AOF as the server does. */
+    const writeFiles = (base: number, replicationId: string) => {
       const folder = join(dir, 'redis/appendonlydir');
       const files = { base: `appendonly.aof.${base}.base.rdb`, increments: [`appendonly.aof.${base}.incr.aof`] };
       rmSync(folder, { recursive: true });
       mkdirSync(folder);
       for (const name of [files.base, ...files.increments]) writeFileSync(join(folder, name), '');
       writeFileSync(join(folder, MANIFEST), formatManifest(files));
-      const info = { master: 's2', linkUp: true, isOnDisk: true, streamOffset: 20, fileWrites: base, replicationId };
-      const running = scene
-        .serverIs('running', 0)
-        .says('s1', { role: 'replica', ...info })
-        .advance(2000)
-        .askAll();
-      observed = { ...running.observed(), agents, data, epochRecord: record };
+      reportSynced({ fileWrites: base, replicationId });
+      return files;
+    };
+    /** Replaces the AOF, and lets the guard notice. */
+    const replaceFiles = async (base: number, replicationId: string) => {
+      const files = writeFiles(base, replicationId);
       const isHeldAndLabelled = () => {
         observed = { ...observed, now: observed.now + 1000 };
         guard.review();
@@ -113,7 +121,14 @@ describe('the guard of a replica', () => {
       // The guard waits for several fsyncs, which take longer than the default of 1 s on a busy disk.
       await vi.waitFor(isHeldAndLabelled, { timeout: 30_000 });
     };
-    return { guard, replaceFiles, start: () => guard.aroundStart(undefined, async () => {}) };
+    return {
+      guard,
+      server,
+      reportSynced,
+      writeFiles,
+      replaceFiles,
+      start: () => guard.aroundStart(undefined, async () => {}),
+    };
   }
 
   it.each<[string, Term, string]>([
@@ -128,6 +143,37 @@ describe('the guard of a replica', () => {
     await replaceFiles(3, 'new');
     expect(copiesIn(dir)).toEqual([copy]);
     expect(contentOf(dir, copy)).toBe(markAt(10));
+  });
+
+  it('keeps the files if a sync replaces them while the guard waits for INFO', async () => {
+    const dir = volumeWith(FILES);
+    const { guard, server, start, writeFiles, replaceFiles } = guarding(dir);
+    await start();
+    vi.spyOn(server, 'info').mockImplementationOnce(() => {
+      writeFiles(2, 'new');
+      return server.info();
+    });
+    const joinedWith = { run: 'first', replicationId: 'old', position: streamAt(3, 10) };
+    const joining = guard.beforeRecord({ ...recordOf(4, 2), term: wonBy(fileAt(3, 9)), joinedWith });
+    await Promise.allSettled([joining]);
+    await replaceFiles(2, 'new');
+    expect(copiesIn(dir)).toEqual(['replaced-in-epoch-4']);
+    expect(contentOf(dir, 'replaced-in-epoch-4')).toBe(markAt(10));
+  });
+
+  it.each([
+    ['the first rewrite has just failed', false, true],
+    ['a server that converts to snapshots is rewriting its AOF', true, true],
+    ['such a server has stopped that rewrite', true, false],
+  ])('keeps the files from before a sync if %s', async (_, snapshots, rewriting) => {
+    const dir = volumeWith(FILES);
+    const { guard, start, reportSynced, replaceFiles } = guarding(dir, undefined, snapshots);
+    await start();
+    reportSynced({ replicationId: 'new', rewriting });
+    // Unlike `review`, this check of the files can be awaited.
+    await Promise.allSettled([guard.beforeImport()]);
+    await replaceFiles(2, 'new');
+    expect(copiesIn(dir)).toEqual(['replaced-in-epoch-4']);
   });
 
   it('copies the files if the volume has no hard links', async () => {
