@@ -272,7 +272,7 @@ describe('isWritingFirstAof', () => {
     [false, 'at the end of an ordinary rewrite', [OLD_BASE, OLD, NEW], [NEW_BASE]],
   ])('is %s %s', (expected, _, listed, unlisted) => {
     const [base, ...increments] = listed;
-    const files = [...listed, ...unlisted].map((name) => [name, '']);
+    const files = [...listed, ...unlisted].map((name): [string, string] => [name, '']);
     if (base) files.push([MANIFEST, formatManifest({ base, increments })]);
     const dir = volumeWith(Object.fromEntries(files.map(([name, text]) => [`redis/appendonlydir/${name}`, text])));
     expect(isWritingFirstAof(dir)).toBe(expected);
