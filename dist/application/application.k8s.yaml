@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-9732274f
-      ConfigMap/application-agent-8e575076
-      ConfigMap/application-agent-d20abfc3
+      ConfigMap/application-agent-88b1dc0b
+      ConfigMap/application-agent-3c30bd51
+      ConfigMap/application-agent-6d53c4f7
       ConfigMap/application-config-557f5368
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -851,11 +851,11 @@ spec:
               - configMap:
                   name: application-config-557f5368
               - configMap:
-                  name: application-agent-9732274f
+                  name: application-agent-88b1dc0b
               - configMap:
-                  name: application-agent-8e575076
+                  name: application-agent-3c30bd51
               - configMap:
-                  name: application-agent-d20abfc3
+                  name: application-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288

@@ -607,15 +607,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-9732274f
-      ConfigMap/cache-agent-8e575076
-      ConfigMap/cache-agent-d20abfc3
+      ConfigMap/cache-agent-88b1dc0b
+      ConfigMap/cache-agent-3c30bd51
+      ConfigMap/cache-agent-6d53c4f7
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-5609f414
       ConfigMap/cache-verify-20fd3d95
       ConfigMap/cache-verify-9cc479a5
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-0d5ecb16
+      Job.batch/cache-verify-189d8040
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -991,11 +991,11 @@ spec:
               - configMap:
                   name: cache-config-5609f414
               - configMap:
-                  name: cache-agent-9732274f
+                  name: cache-agent-88b1dc0b
               - configMap:
-                  name: cache-agent-8e575076
+                  name: cache-agent-3c30bd51
               - configMap:
-                  name: cache-agent-d20abfc3
+                  name: cache-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-0d5ecb16
+  name: cache-verify-189d8040
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-a0ea653c
+        redis-sentinel.cdk8s.io/verifies: cache-3ca28439
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

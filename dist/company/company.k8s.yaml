@@ -627,15 +627,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-9732274f
-      ConfigMap/company-agent-8e575076
-      ConfigMap/company-agent-d20abfc3
+      ConfigMap/company-agent-88b1dc0b
+      ConfigMap/company-agent-3c30bd51
+      ConfigMap/company-agent-6d53c4f7
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-557f5368
       ConfigMap/company-verify-20fd3d95
       ConfigMap/company-verify-9cc479a5
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-bc7af54d
+      Job.batch/company-verify-4c15e83b
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1038,11 +1038,11 @@ spec:
               - configMap:
                   name: company-config-557f5368
               - configMap:
-                  name: company-agent-9732274f
+                  name: company-agent-88b1dc0b
               - configMap:
-                  name: company-agent-8e575076
+                  name: company-agent-3c30bd51
               - configMap:
-                  name: company-agent-d20abfc3
+                  name: company-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-bc7af54d
+  name: company-verify-4c15e83b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-e2d777b6
+        redis-sentinel.cdk8s.io/verifies: company-17d383de
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -495,13 +495,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-9732274f
-      ConfigMap/development-agent-8e575076
-      ConfigMap/development-agent-d20abfc3
+      ConfigMap/development-agent-88b1dc0b
+      ConfigMap/development-agent-3c30bd51
+      ConfigMap/development-agent-6d53c4f7
       ConfigMap/development-config-826b169d
       ConfigMap/development-verify-20fd3d95
       ConfigMap/development-verify-9cc479a5
-      Job.batch/development-verify-08d6fe9c
+      Job.batch/development-verify-58b7250a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -877,11 +877,11 @@ spec:
               - configMap:
                   name: development-config-826b169d
               - configMap:
-                  name: development-agent-9732274f
+                  name: development-agent-88b1dc0b
               - configMap:
-                  name: development-agent-8e575076
+                  name: development-agent-3c30bd51
               - configMap:
-                  name: development-agent-d20abfc3
+                  name: development-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1123,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-08d6fe9c
+  name: development-verify-58b7250a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1136,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-89f424d2
+        redis-sentinel.cdk8s.io/verifies: development-2325eec7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -552,14 +552,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-9732274f
-      ConfigMap/observed-agent-8e575076
-      ConfigMap/observed-agent-d20abfc3
+      ConfigMap/observed-agent-88b1dc0b
+      ConfigMap/observed-agent-3c30bd51
+      ConfigMap/observed-agent-6d53c4f7
       ConfigMap/observed-config-ca0067cb
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-20fd3d95
       ConfigMap/observed-verify-9cc479a5
-      Job.batch/observed-verify-1bfa2fe2
+      Job.batch/observed-verify-60e8fb3e
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -980,11 +980,11 @@ spec:
               - configMap:
                   name: observed-config-ca0067cb
               - configMap:
-                  name: observed-agent-9732274f
+                  name: observed-agent-88b1dc0b
               - configMap:
-                  name: observed-agent-8e575076
+                  name: observed-agent-3c30bd51
               - configMap:
-                  name: observed-agent-d20abfc3
+                  name: observed-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -4711,7 +4711,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-1bfa2fe2
+  name: observed-verify-60e8fb3e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4724,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-bc2556a0 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-d8452f1f observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -508,13 +508,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-9732274f
-      ConfigMap/production-agent-8e575076
-      ConfigMap/production-agent-d20abfc3
+      ConfigMap/production-agent-88b1dc0b
+      ConfigMap/production-agent-3c30bd51
+      ConfigMap/production-agent-6d53c4f7
       ConfigMap/production-config-06ccc8f1
       ConfigMap/production-verify-20fd3d95
       ConfigMap/production-verify-9cc479a5
-      Job.batch/production-verify-408d2d71
+      Job.batch/production-verify-57682983
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -888,11 +888,11 @@ spec:
               - configMap:
                   name: production-config-06ccc8f1
               - configMap:
-                  name: production-agent-9732274f
+                  name: production-agent-88b1dc0b
               - configMap:
-                  name: production-agent-8e575076
+                  name: production-agent-3c30bd51
               - configMap:
-                  name: production-agent-d20abfc3
+                  name: production-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1144,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-408d2d71
+  name: production-verify-57682983
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1157,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-45626a80
+        redis-sentinel.cdk8s.io/verifies: production-d475bf8a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -610,15 +610,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-9732274f
-      ConfigMap/quickstart-agent-8e575076
-      ConfigMap/quickstart-agent-d20abfc3
+      ConfigMap/quickstart-agent-88b1dc0b
+      ConfigMap/quickstart-agent-3c30bd51
+      ConfigMap/quickstart-agent-6d53c4f7
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-826b169d
       ConfigMap/quickstart-verify-20fd3d95
       ConfigMap/quickstart-verify-9cc479a5
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-f0baa1f1
+      Job.batch/quickstart-verify-e8d4d149
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -997,11 +997,11 @@ spec:
               - configMap:
                   name: quickstart-config-826b169d
               - configMap:
-                  name: quickstart-agent-9732274f
+                  name: quickstart-agent-88b1dc0b
               - configMap:
-                  name: quickstart-agent-8e575076
+                  name: quickstart-agent-3c30bd51
               - configMap:
-                  name: quickstart-agent-d20abfc3
+                  name: quickstart-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1272,7 +1272,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-f0baa1f1
+  name: quickstart-verify-e8d4d149
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1285,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-322c3cf5
+        redis-sentinel.cdk8s.io/verifies: quickstart-e54794fc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -545,13 +545,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-9732274f
-      ConfigMap/secure-agent-8e575076
-      ConfigMap/secure-agent-d20abfc3
+      ConfigMap/secure-agent-88b1dc0b
+      ConfigMap/secure-agent-3c30bd51
+      ConfigMap/secure-agent-6d53c4f7
       ConfigMap/secure-config-96a3e539
       ConfigMap/secure-verify-20fd3d95
       ConfigMap/secure-verify-9cc479a5
-      Job.batch/secure-verify-383c3e78
+      Job.batch/secure-verify-f3ac0320
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1010,11 +1010,11 @@ spec:
               - configMap:
                   name: secure-config-96a3e539
               - configMap:
-                  name: secure-agent-9732274f
+                  name: secure-agent-88b1dc0b
               - configMap:
-                  name: secure-agent-8e575076
+                  name: secure-agent-3c30bd51
               - configMap:
-                  name: secure-agent-d20abfc3
+                  name: secure-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1298,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-383c3e78
+  name: secure-verify-f3ac0320
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1311,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-22fe2f83
+        redis-sentinel.cdk8s.io/verifies: secure-e5709daa
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -474,9 +474,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-9732274f
-      ConfigMap/shard-a-agent-8e575076
-      ConfigMap/shard-a-agent-d20abfc3
+      ConfigMap/shard-a-agent-88b1dc0b
+      ConfigMap/shard-a-agent-3c30bd51
+      ConfigMap/shard-a-agent-6d53c4f7
       ConfigMap/shard-a-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -848,11 +848,11 @@ spec:
               - configMap:
                   name: shard-a-config-d55ac8c5
               - configMap:
-                  name: shard-a-agent-9732274f
+                  name: shard-a-agent-88b1dc0b
               - configMap:
-                  name: shard-a-agent-8e575076
+                  name: shard-a-agent-3c30bd51
               - configMap:
-                  name: shard-a-agent-d20abfc3
+                  name: shard-a-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -1484,9 +1484,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-9732274f
-      ConfigMap/shard-b-agent-8e575076
-      ConfigMap/shard-b-agent-d20abfc3
+      ConfigMap/shard-b-agent-88b1dc0b
+      ConfigMap/shard-b-agent-3c30bd51
+      ConfigMap/shard-b-agent-6d53c4f7
       ConfigMap/shard-b-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1858,11 +1858,11 @@ spec:
               - configMap:
                   name: shard-b-config-d55ac8c5
               - configMap:
-                  name: shard-b-agent-9732274f
+                  name: shard-b-agent-88b1dc0b
               - configMap:
-                  name: shard-b-agent-8e575076
+                  name: shard-b-agent-3c30bd51
               - configMap:
-                  name: shard-b-agent-d20abfc3
+                  name: shard-b-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288
@@ -2494,9 +2494,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-9732274f
-      ConfigMap/shard-c-agent-8e575076
-      ConfigMap/shard-c-agent-d20abfc3
+      ConfigMap/shard-c-agent-88b1dc0b
+      ConfigMap/shard-c-agent-3c30bd51
+      ConfigMap/shard-c-agent-6d53c4f7
       ConfigMap/shard-c-config-d55ac8c5
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2868,11 +2868,11 @@ spec:
               - configMap:
                   name: shard-c-config-d55ac8c5
               - configMap:
-                  name: shard-c-agent-9732274f
+                  name: shard-c-agent-88b1dc0b
               - configMap:
-                  name: shard-c-agent-8e575076
+                  name: shard-c-agent-3c30bd51
               - configMap:
-                  name: shard-c-agent-d20abfc3
+                  name: shard-c-agent-6d53c4f7
         - name: auth
           secret:
             defaultMode: 288

@@ -9,6 +9,7 @@ import { restarts, timesLogged } from '../topology/support/agent.js';
 import { acknowledged, switchOver } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { evaluated, untilEvaluated } from '../topology/support/status.js';
+import { writeTo } from '../topology/support/values.js';
 import { SOON } from './support.js';
 
 const VALKEY = PROGRAMS.some(({ name }) => name.startsWith('valkey'));
@@ -26,9 +27,12 @@ async function sendRejected({ view }: Rehearsal, master: string): Promise<void> 
 
 const restartsOf = (rehearsal: Rehearsal) => rehearsal.servers.map((pod) => restarts(rehearsal, pod));
 
+/** Waits until `status` reports the command for both replicas. Their agents notice it up to 1 s apart. */
 function untilReported(rehearsal: Rehearsal, command: string) {
-  const names = ({ message }: { message: string }) => message.includes(`has skipped ${command}, which`);
-  return untilEvaluated(rehearsal, ({ findings }) => findings.some(names));
+  return untilEvaluated(rehearsal, ({ findings, master }) => {
+    const reports = findings.filter(({ message }) => message.includes(`has skipped ${command}, which`));
+    return rehearsal.servers.every((pod) => pod === master || reports.some(({ message }) => message.includes(pod)));
+  });
 }
 
 it.for<[string, RedisSentinelProps]>([
@@ -128,6 +132,22 @@ it.for(PERSISTENCE)('deleting the pod of a replica repairs it: %s', { tags: 'lon
   await rehearsal.healthy();
   expect(await rehearsal.view.redis(replica, 'EXISTS', 'old')).toBe(1);
 });
+
+it.for(PERSISTENCE)(
+  "a replica that is deleted before its agent's next poll is repaired too: %s",
+  { tags: 'long' },
+  async ([, props]) => {
+    const { rehearsal, master } = await healthyRehearsal(props);
+    const replicas = rehearsal.servers.filter((pod) => pod !== master);
+    await sleep(3000); // An idle agent polls only once a second.
+    await sendRejected(rehearsal, master);
+    await writeTo(rehearsal, master, { later: 'write' }, replicas);
+    const replica = replicas[0] as string;
+    await rehearsal.replacePod(replica);
+    await rehearsal.healthy();
+    expect(await rehearsal.view.redis(replica, 'EXISTS', 'old')).toBe(1);
+  },
+);
 
 it.for(PERSISTENCE)(
   'a former master is reported and repaired if its successor has skipped a command: %s',

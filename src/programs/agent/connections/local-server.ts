@@ -20,7 +20,7 @@ export class LocalServer {
   async info(): Promise<ServerInfo> {
     const seen: MutableServerState = { contact: 'answered', askedAt: 0, infoAt: 0 };
     const query = serverQueries(seen, this.context.memberNames, this.context.settings).info;
-    query.take((await this.send('INFO', 'replication', 'persistence', 'keyspace')) ?? null, 0, []);
+    query.take((await this.send('INFO', 'replication', 'persistence', 'keyspace', 'stats')) ?? null, 0, []);
     if (!seen.info) throw new Error('the server does not reply');
     return seen.info;
   }

@@ -7,10 +7,12 @@ import { SocketTransport } from '../connections/transport.js';
 import { replicaLogin } from '../election/decide/replica-login.js';
 import { OverrideRequest, overridePath } from '../election/override-request.js';
 import { RoleChanger } from '../election/role-changer.js';
+import { SKIPPED_COMMAND } from '../engine/decide/start.js';
 import { RestartSnapshot } from '../engine/restart-snapshot.js';
 import { PeerNetwork } from '../peers/peer-network.js';
 import { PodIncarnation } from '../receiving/incarnation.js';
 import { ReceivedRecorder } from '../receiving/received-recorder.js';
+import { hasSkipped } from '../replication/decide/rejected-commands.js';
 import type { WaitTracker } from '../report/log.js';
 import { SentinelOrders } from '../sentinel/sentinel-orders.js';
 import { event } from '../state/events.js';
@@ -97,10 +99,11 @@ export class AgentParts {
     this.overrideRequest = new OverrideRequest(settings, log, () => this.dropStagedFiles());
     const taskContext = { ...context, transport: this.transport, observed: this.driver.observed };
     this.receivedRecorder = new ReceivedRecorder(taskContext);
+    const localServer = new LocalServer(context, servers);
     this.guard = new DataGuard({
       dataDir: settings.dataDir,
       snapshots: settings.snapshots,
-      server: new LocalServer(context, servers),
+      server: localServer,
       observed: () => this.driver.observed,
       log,
       isChosen: () => this.driver.memory.member.report?.isPreparing === true,
@@ -115,7 +118,7 @@ export class AgentParts {
       this.roles,
       () => this.lifecycle.readData(),
       (server) => peers.expireServer(server),
-      this.restartSnapshot,
+      { request: (obstacle) => this.prepareStop(localServer, obstacle) },
       this.guard,
     );
     this.tasks = new BackgroundTasks(taskContext, {
@@ -144,6 +147,16 @@ export class AgentParts {
     const directives = await volume.prepareStart(data, substitute, needsFullSync);
     if (needsFullSync) await this.facts.write('skipped', false);
     return directives;
+  }
+
+  /** Requests the snapshot of a planned stop. The last poll can be a second old, so it can lack a skipped command. */
+  private async prepareStop(server: LocalServer, obstacle: string | undefined): Promise<void> {
+    if (!this.context.settings.persistent) return;
+    // A server that does not reply must still be able to stop.
+    const info = await server.info().catch(() => undefined);
+    const needsFullSync = info !== undefined && hasSkipped(this.driver.memory.rejections, info);
+    if (needsFullSync) await this.facts.write('skipped', true);
+    await this.restartSnapshot.request(needsFullSync ? SKIPPED_COMMAND : obstacle);
   }
 
   /** Deletes the files that `recover` has staged, unless its request is still pending. */

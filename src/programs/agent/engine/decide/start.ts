@@ -92,6 +92,9 @@ const ENABLE_RETRY_MS = 1000;
 /** How often a server without an AOF is polled. Once it has synced, its writes are not on disk until the agent notices. */
 const SYNC_POLL_MS = 50;
 
+/** The reason against a snapshot of a replica whose data may differ from its master's. */
+export const SKIPPED_COMMAND = 'the replica had skipped a replicated command';
+
 /** Returns why the stopping server should not save a snapshot for its next start, or undefined if it should. */
 export function whyNoSnapshot(observed: ObservedState, own?: AgentReport): string | undefined {
   const info = runningInfo(observed);
@@ -100,7 +103,7 @@ export function whyNoSnapshot(observed: ObservedState, own?: AgentReport): strin
   if (!info?.isOnDisk || info.loading || info.syncing || info.streamOffset === undefined)
     return 'the server stopped before it had synced and written its AOF, or its AOF was disabled';
   if (observed.divergedRun === observed.server.run) return 'a client had made the replica writable';
-  if (own?.skipped) return 'the replica had skipped a replicated command';
+  if (own?.skipped) return SKIPPED_COMMAND;
   const staysUp = recentReports(observed).some(({ server, canServe }) => server === 'running' && canServe);
   return staysUp ? undefined : 'no other server kept running';
 }

@@ -9,7 +9,7 @@
 import { hasSickDisk } from '../../health/decide/disk-health.js';
 import type { Role } from '../../protocol/state.js';
 import { event } from '../../state/events.js';
-import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import type { AgentReport, ObservedState, ServerInfo } from '../../state/observed-state.js';
 import { idle, type Order, type Step } from '../../state/orders.js';
 import { addressOf, recentReport, recentReports } from '../../state/reports.js';
 import { runningInfo } from '../../state/views.js';
@@ -108,6 +108,12 @@ function withRejections(observed: ObservedState, before: RejectionMemory, own?: 
   const master = recentReport(observed, epochRecord?.term.master);
   const isInherited = master?.skipped !== undefined && info.linkUp && info.previousEnd !== undefined;
   return isInherited ? { ...memory, rejectedAt: memory.rejectedAt ?? now } : memory;
+}
+
+/** Whether the local replica has skipped a command, according to an INFO that can be newer than the last decision. */
+export function hasSkipped({ count = 0, rejectedAt }: RejectionMemory, info: ServerInfo): boolean {
+  const hasSynced = info.role === 'replica' && !info.loading && info.streamOffset !== undefined;
+  return hasSynced && (rejectedAt !== undefined || (info.rejections ?? 0) > count);
 }
 
 function canSpareReplica(observed: ObservedState, own: AgentReport, lag: LagMemory): boolean {
