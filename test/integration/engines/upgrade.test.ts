@@ -85,7 +85,7 @@ function startApplication({ endpoints }: Rehearsal, names: readonly string[], du
 it.for([
   ['redis 7.2', 'redis 8.8', Profile.STRICT],
   ['redis 7.4', 'redis 8.8', Profile.DURABLE],
-  ['valkey 8.1', 'valkey 9.1', Profile.DURABLE],
+  ['valkey 8', 'valkey 9.1', Profile.DURABLE],
 ] as const)(
   'a rolling upgrade from %s to %s loses no write',
   { timeout: 240_000 },
