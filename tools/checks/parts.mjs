@@ -112,6 +112,15 @@ const RELEASE = [
     env: { LONG: 'yes' },
     steps: [asRoot(vitest('--project=integration', '--project=isolated', shard))],
   })),
+  // Another engine in `long-integration` would multiply the tests that run on every pair of versions.
+  {
+    name: 'engine-upgrades',
+    about: 'Rolling upgrades from the oldest supported engines to the newest',
+    minutes: 4,
+    needs: ['build', 'engines', 'oldest-supported-redis', 'system-valkey'],
+    env: { LONG: 'yes' },
+    steps: [vitest('--project=integration', 'engines/upgrade')],
+  },
   {
     name: 'long-unit',
     about: 'All unit tests and simulations, with 1,000 schedules',

@@ -12,6 +12,7 @@ const CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'cdk
 const REDIS = 'redis-server=7.4.7';
 /** Not supported in a topology, but users migrate from and to it. It has no hash field TTLs. */
 const OLD_REDIS = 'redis-server=7.0.12';
+const OLDEST_SUPPORTED_REDIS = 'redis-server=7.2.11';
 const NEWEST_REDIS = 'redis-server=8.8.0';
 const VALKEY = 'valkey-server=9.1.0';
 const SYSTEM_VALKEY = '/usr/bin/valkey-server';
@@ -33,12 +34,11 @@ const INSTALLERS = {
     env.ENGINES = join(fromConda(NEWEST_REDIS), 'redis-server');
   },
   'newest-redis': (env) => link(env, NEWEST_REDIS, 'redis-'),
-  'old-redis'(env) {
-    env.ENGINES = [join(fromConda(OLD_REDIS), 'redis-server'), env.ENGINES].join(delimiter);
-  },
+  'old-redis': (env) => addEngine(env, join(fromConda(OLD_REDIS), 'redis-server')),
+  'oldest-supported-redis': (env) => addEngine(env, join(fromConda(OLDEST_SUPPORTED_REDIS), 'redis-server')),
   // conda-forge has no Valkey 8, but Debian has.
   'system-valkey'(env) {
-    if (existsSync(SYSTEM_VALKEY)) env.ENGINES = [SYSTEM_VALKEY, env.ENGINES].join(delimiter);
+    if (existsSync(SYSTEM_VALKEY)) addEngine(env, SYSTEM_VALKEY);
   },
   tools(env) {
     link(env, `rclone=${RCLONE_VERSION}`, 'rclone');
@@ -95,6 +95,11 @@ export function install(needs, folder, mustPin) {
 
 function isInstalled(program) {
   return spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
+}
+
+/** Adds a server program for the tests that use several versions. */
+function addEngine(env, path) {
+  env.ENGINES = [path, env.ENGINES].join(delimiter);
 }
 
 /** Puts only the programs that start with `prefix` on the PATH. Valkey's package also has a `redis-server`. */
