@@ -115,7 +115,7 @@ const RELEASE = [
   // Another engine in `long-integration` would multiply the tests that run on every pair of versions.
   {
     name: 'engine-upgrades',
-    about: 'Rolling upgrades from the oldest supported engines to the newest',
+    about: 'Rolling upgrades from Redis 7.2 and 7.4, and from Valkey 8 if the system has it',
     minutes: 4,
     needs: ['build', 'engines', 'oldest-supported-redis', 'system-valkey'],
     env: { LONG: 'yes' },
