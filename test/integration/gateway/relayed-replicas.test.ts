@@ -47,13 +47,20 @@ async function calls(server: PlainServer, command: string): Promise<number> {
 
 const confirmations = (master: PlainServer) => calls(master, 'spublish');
 
-/** An echoing session may cause 10 confirmations per second. A loop causes about one for each round trip of the test. */
+/** The relay delays an echo by 100 ms. */
+const ECHOES_PER_SECOND = 10;
+/** A replica's `REPLCONF ACK` gets no reply, so the relay checks every 250 ms whether the server hangs. */
+const HANG_CHECKS_PER_SECOND = 4;
+
+/** Waits until only the relay's timers cause confirmations. A loop causes about one for each round trip of the test. */
 function untilCalm(master: PlainServer) {
   return until(async () => {
     const start = performance.now();
     const before = await confirmations(master);
     for (let trip = 0; trip < 200; trip++) await master.ask('ROLE');
-    expect((await confirmations(master)) - before).toBeLessThan(4 + (performance.now() - start) / 100);
+    const count = (await confirmations(master)) - before;
+    const seconds = (performance.now() - start) / 1000;
+    expect(count).toBeLessThan(4 + seconds * (ECHOES_PER_SECOND + HANG_CHECKS_PER_SECOND));
   });
 }
 
