@@ -12,9 +12,6 @@ import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
-/** Kept until the process exits, because Node reports an error if it collects an open file handle. */
-let recordFile: RecordFile;
-
 // Decisions account for most of an idle agent's CPU usage. The agent stops when this file's process exits.
 it('an idle agent does not run a decision for every reply, but reacts promptly to a change', async () => {
   const server = await startServer();
@@ -30,8 +27,9 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
     changed: () => agent?.changed(),
   };
   for (const part of ['redis', 'sentinel']) writeFileSync(join(context.settings.runDir, `${part}.running`), `${RUN}\n`);
-  recordFile = new RecordFile(context.settings.dataDir);
+  const recordFile = new RecordFile(context.settings.dataDir);
   await recordFile.write(recordOf(1, 0, 2));
+  await (await recordFile.prepare()).close();
   await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.runDir).split(' ').slice(1));
   agent = new Agent(context, new WaitTracker(() => context.clock.realNow()), () => {
     decisions++;

@@ -1,20 +1,22 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { EpochRecord } from '../../../src/programs/agent/protocol/state.js';
 import { RecordFile } from '../../../src/programs/agent/storage/record-file.js';
 import { temporary } from '../../support/agent/engine.js';
 import { recordOf } from '../../support/agent/protocol.js';
 
 const RECORD = recordOf(5, 0);
-/** A RecordFile never closes its handle, and Node reports an error if it collects an open one. */
-const retained: RecordFile[] = [];
 
 function volume() {
   const dir = temporary();
   const file = new RecordFile(dir);
-  retained.push(file);
+  // A RecordFile never closes its handle, and Node.js 25 or later throws an error if it collects an open one.
+  onTestFinished(async () => {
+    const handle = await file.prepare().catch(() => undefined);
+    await handle?.close();
+  });
   return { file, path: join(dir, 'epoch'), read: () => new RecordFile(dir).read() };
 }
 
