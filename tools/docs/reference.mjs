@@ -1,14 +1,16 @@
 // Generates docs/api.md with TypeDoc. With `--print`, it prints the page instead of writing it.
 // It fails if an export has no docstring, or if the public API mentions a type that src/index.ts does not export.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { register } from 'node:module';
+import module from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // TypeDoc needs the compiler API, which TypeScript 7 does not have, so its import of `typescript` is redirected.
-const HOOK = `export const resolve = (name, context, next) => next(name === 'typescript' ? 'typescript5' : name, context);`;
-register(`data:text/javascript,${encodeURIComponent(HOOK)}`);
+const resolve = (name, context, next) => next(name === 'typescript' ? 'typescript5' : name, context);
+// Node.js 20 has only `register`, which is deprecated in Node.js 26.
+if (module.registerHooks) module.registerHooks({ resolve });
+else module.register(`data:text/javascript,${encodeURIComponent(`export const resolve = ${resolve};`)}`);
 const { Application, ReflectionKind } = await import('typedoc');
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
