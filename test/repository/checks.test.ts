@@ -96,7 +96,7 @@ describe('npm run check', () => {
     ]);
   });
 
-  it.each(['FAULT_ONLY', 'FAULT_SECONDS', 'SCHEDULES'])(
+  it.each(['FAULT_ONLY', 'FAULT_SECONDS', 'SCHEDULES', 'VOLUME_SEEDS'])(
     'records nothing if %s changes the tests',
     { tags: 'slow' },
     (name) => {

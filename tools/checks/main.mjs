@@ -45,7 +45,7 @@ const OPTIONS = {
 
 const CLUSTER_SCRIPTS = { kind: ['test/e2e/kind/with-cluster.sh'], current: [] };
 /** The variables that select tests or change their inputs. The slack factors are part of the record instead. */
-const CHANGES_TESTS = /^(FAULT_(?!SLACK$)\w+|BUSY_THREADS|MANIFESTS|REPLAY_SEEDS|SCHEDULES|SEED|UPGRADE_FROM)$/;
+const CHANGES_TESTS = /^(FAULT_(?!SLACK$)\w+|BUSY_THREADS|MANIFESTS|\w+_SEEDS|SCHEDULES|SEED|UPGRADE_FROM)$/;
 /** The exit status of `timeout` if the command has not finished in time. */
 const TIMED_OUT = 124;
 
