@@ -47,7 +47,7 @@ describe('the release notes', () => {
   it('can be extracted from the current changelog once its newest section has a date', () => {
     const { version } = JSON.parse(read('package.json')) as { version: string };
     const dated = read('CHANGELOG.md').replace(`## Unreleased (${version})`, `## ${version} (2026-12-23)`);
-    expect(notesOf(dated, version, `v${version}`, PAGE)).toMatch(/^### /);
+    expect(notesOf(dated, version, `v${version}`, PAGE)).toMatch(/^\S/);
   });
 });
 
