@@ -90,7 +90,7 @@ const PULL_REQUEST = [
   {
     name: 'unit',
     about: "The slow unit tests, the simulations, the protocol's model, and the build of the site",
-    minutes: 8,
+    minutes: 13,
     needs: [...LOCAL, 'kube-score'],
     steps: [vitest('--mode=slow', '--project=*unit'), npm('site')],
   },
