@@ -2,7 +2,7 @@ import type { Random } from './random.js';
 
 /**
  * The interval at which the kubelet checks for exited containers. A restart then takes `RESTART_DELAY_MS`. On a real
- * cluster, detection and restart together took 1.2 to 2.2 s (docs/records/simulated-and-measured.md).
+ * cluster, detection and restart together took 1.2 to 2.2 s (bench/records/simulated-and-measured.md).
  */
 const EXIT_DETECTION_MS = 1000;
 const RESTART_DELAY_MS = [700, 1200] as const;

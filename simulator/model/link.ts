@@ -233,7 +233,7 @@ export class MasterLink {
  *
  * The replica connects when Redis's replication cron next runs, which is at every full second after the start. The load
  * time is rounded up to 100 ms. The wait is therefore 0 if there is nothing to load, and 0.9 s after a short load. The
- * logs of restarted servers show this (docs/records/simulated-and-measured.md).
+ * logs of restarted servers show this (bench/records/simulated-and-measured.md).
  */
 export function firstCron(loadMs: number): number {
   const turns = Math.ceil(loadMs / 100) % 10;

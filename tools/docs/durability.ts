@@ -4,7 +4,7 @@ import type { ClientResult } from '../../test/e2e/durability/workload.js';
 const MARKED = /<!-- durability -->[\s\S]*?<!-- end -->/;
 
 /**
- * Returns docs/records/durability.md with its tables regenerated.
+ * Returns bench/records/durability.md with its tables regenerated.
  * @param record the results of the durability benchmark, with one trial as JSON on each line
  */
 export function withDurabilityTables(page: string, record: string): string {

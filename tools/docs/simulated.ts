@@ -8,7 +8,7 @@ import { Topology } from '../../src/constructs/topology/settings.js';
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 
 /**
- * The simulation job for docs/records/simulated-and-measured.md: each fault in the strict, default and cache profiles, with 11
+ * The simulation job for bench/records/simulated-and-measured.md: each fault in the strict, default and cache profiles, with 11
  * seeds.
  */
 export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) => name)): SimulationJob {

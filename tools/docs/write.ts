@@ -25,7 +25,7 @@ rewrite('docs/day-2.md', (page) =>
   withDiffOutput(page, readFileSync(join(ROOT, 'charts/production.yaml'), 'utf8'), join(__dirname, 'main.js')),
 );
 rewrite('docs/metrics.md', withAlertTable);
-rewrite('docs/records/durability.md', (page) =>
+rewrite('bench/records/durability.md', (page) =>
   withDurabilityTables(page, readFileSync(join(ROOT, 'bench/records/durability.jsonl'), 'utf8')),
 );
 rewrite('docs/cli.md', (page) => {
@@ -43,7 +43,7 @@ mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of CHARTS) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), renderChart(picture));
 
 runJob(jobOfPage(), join(__dirname, 'scenario-worker.js')).then((rows) => {
-  rewrite('docs/records/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
+  rewrite('bench/records/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
 });
 
 function rewrite(file: string, change: (page: string) => string): void {

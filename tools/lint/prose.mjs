@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createLinter, loadLinterFormatter, loadTextlintrc } from 'textlint';
 
-const CHECKED = ['*.md', 'docs/**/*.md', '{src,simulator,charts}/**/*.{ts,md,sh,lua,yaml}'];
+const CHECKED = ['*.md', '{docs,bench/records}/**/*.md', '{src,simulator,charts}/**/*.{ts,md,sh,lua,yaml}'];
 
 const { positionals } = parseArgs({ allowPositionals: true });
 const descriptor = await loadTextlintrc({ configFilePath: fileURLToPath(new URL('textlint.yaml', import.meta.url)) });

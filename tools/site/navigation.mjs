@@ -4,8 +4,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 const INDEX = 'docs/index.md';
-/** The raw results of tests. Other pages link to them, but the sidebar does not. */
-const RECORDS = 'docs/records/';
 
 /** Returns the text of every page by its path in the repository. */
 export function listPages(root) {
@@ -24,7 +22,7 @@ export function routeOf(page) {
  * that are not listed go into a last group, and listed pages that do not exist are left out.
  */
 export function sidebarOf(pages) {
-  const unlisted = new Set([...pages.keys()].filter((page) => !page.startsWith(RECORDS)));
+  const unlisted = new Set(pages.keys());
   unlisted.delete(INDEX);
   const sections = pages.get(INDEX).split(/^## /m).slice(1);
   const groups = sections.map((section) => ({

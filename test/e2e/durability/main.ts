@@ -1,6 +1,6 @@
 // test:durability [--profile durable] [--engine redis] [--faults 'master killed,isolated'] [--times 1] [--seconds 3600] [--keep]
 //   Runs faults of test/e2e/faults against unchanged clients that never call WAIT, inside and outside the cluster. It
-//   counts lost writes and checks the history for linearizability. See docs/records/durability.md.
+//   counts lost writes and checks the history for linearizability. See bench/records/durability.md.
 //   --faults   Regular expressions, separated by commas. The faults run in this order.
 //   --seconds  No fault starts after this time.
 //   --keep     Adds each trial, including a failed one, to bench/records/durability.jsonl.

@@ -6,11 +6,11 @@ import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } f
 /** The overview page of the measurements. */
 const INDEX = 'docs/evidence.md';
 /** The page with the figures of the cluster tests. */
-const BENCHMARKS = 'docs/records/benchmarks.md';
+const BENCHMARKS = 'bench/records/benchmarks.md';
 /** The page with the client libraries' recovery times. */
-const CLIENTS = 'docs/records/clients.md';
+const CLIENTS = 'bench/records/clients.md';
 /** Holds one page for each profile, and nothing else. */
-export const FOLDER = 'docs/records/faults';
+export const FOLDER = 'bench/records/faults';
 
 /** What was measured, as `bench/records` keeps it. */
 export interface Measurements {
@@ -85,11 +85,10 @@ function overview(outcomes: readonly Outcome[]): string {
 
 function overviewRow(runs: readonly Outcome[]): string[] {
   const [{ topology }, title] = [runs[0] as Outcome, seriesOf(runs[0] as Outcome)];
-  const page = `${FOLDER.replace(/^docs\//, '')}/${topology.profile}.md`;
   const all = (holds: (run: Outcome) => boolean) => runs.filter(holds).length;
   return [
-    `[${topology.profile}](${page})`,
-    `[${title}](${page}#${anchorOf(title)})`,
+    topology.profile,
+    title,
     `${runs.length}`,
     `${all(({ order }) => order !== undefined)}`,
     daysOf(runs),
@@ -121,7 +120,7 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
     `# Records: the fault suite with ${profile}`,
     '',
     '`npm run docs` generates this page from `bench/records/report.json`.',
-    '[How it is tested](../../evidence.md#the-fault-suite) explains the method, the columns and the slow trials.',
+    '[How it is tested](../../../docs/evidence.md#the-fault-suite) explains the method, the columns and the slow trials.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,
     '',

@@ -5,7 +5,7 @@ import { assert, expect, it } from 'vitest';
 import { COMMANDS, withCommandName } from '../../../src/cli/program.js';
 import { withCommands } from '../../../tools/docs/commands.js';
 import { run } from '../../unit/cli/command.js';
-import { BLOCKS, PAGES, read } from './support/pages.js';
+import { BLOCKS, PAGES, RECORDS, read } from './support/pages.js';
 
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
 
@@ -14,7 +14,7 @@ const OF_NPM = ['audit', 'init', 'ci', 'install', 'pack', 'publish', 'version', 
 /** Scripts that npm runs without `run`. */
 const SHORT = ['start', 'test'];
 
-it.each(PAGES)('%s names only npm commands that exist', (page) => {
+it.each([...PAGES, ...RECORDS])('%s names only npm commands that exist', (page) => {
   const named = [...read(page).matchAll(/\bnpm\s+(?:run\s+(?:-s\s+)?)?([\w:.*…-]+)/g)];
   const unknown = named.filter(([all, name = '']) => {
     const runs = /\bnpm\s+run/.test(all) || SHORT.includes(name);

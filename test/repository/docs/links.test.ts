@@ -2,10 +2,10 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { slug } from 'github-slugger';
 import { describe, expect, it } from 'vitest';
-import { anchorsOf, type Link, linksOf, PAGES, read, root } from './support/pages.js';
+import { anchorsOf, type Link, linksOf, PAGES, RECORDS, read, root } from './support/pages.js';
 
 const isElsewhere = ({ target }: Link) => /^[a-z]+:/.test(target);
-const local = PAGES.flatMap(linksOf).filter((link) => !isElsewhere(link));
+const local = [...PAGES, ...RECORDS].flatMap(linksOf).filter((link) => !isElsewhere(link));
 
 /** Resolves a link to a path relative to the repository root, and its anchor. */
 function destination({ page, target }: Link): { path: string; anchor?: string } {
@@ -13,7 +13,7 @@ function destination({ page, target }: Link): { path: string; anchor?: string } 
   return { path: path === '' ? page : normalize(join(dirname(page), path)), anchor };
 }
 
-describe.each(PAGES)('%s', (page) => {
+describe.each([...PAGES, ...RECORDS])('%s', (page) => {
   it('links only to files and headings that exist', () => {
     const broken = local
       .filter((link) => link.page === page)
@@ -43,9 +43,11 @@ it('keeps the README to 200 lines', () => {
 
 it('file paths in inline code exist in the repository', () => {
   // That page names the files of its own example, which another test synthesizes.
-  const named = PAGES.filter((page) => page !== 'docs/fleets.md').flatMap((page) =>
-    [...read(page).matchAll(/`((?:src|test|charts)\/[\w./-]*\w)`/g)].map(([, path = '']) => ({ page, path })),
-  );
+  const named = [...PAGES, ...RECORDS]
+    .filter((page) => page !== 'docs/fleets.md')
+    .flatMap((page) =>
+      [...read(page).matchAll(/`((?:src|test|charts|bench)\/[\w./-]*\w)`/g)].map(([, path = '']) => ({ page, path })),
+    );
   expect(named.length).toBeGreaterThan(20);
   expect(named.filter(({ path }) => !statSync(join(root, path), { throwIfNoEntry: false }))).toEqual([]);
 });

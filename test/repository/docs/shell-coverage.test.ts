@@ -14,7 +14,6 @@ const NOT_RUN = [
   ['docs/gitops.md', 'flux-system --watch', 'it runs until it is interrupted'],
   ['docs/hardening.md', 'docker build', 'it needs an image builder and a registry'],
   ['docs/hardening.md', 'cosign verify', 'it needs a published release'],
-  ['docs/languages.md', 'pip install', 'it needs PyPI, Maven Central and NuGet'],
   ['docs/platforms.md', 'minikube addons', 'it needs minikube'],
 ] as const;
 
@@ -23,7 +22,7 @@ const [, projectSections = ''] = read('docs/index.md').split('\n## Evidence\n');
 const PROJECT_PAGES = [...projectSections.matchAll(/\]\((.+?\.md)\)/g)].map(([, path = '']) =>
   normalize(join('docs', path)),
 );
-const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page) && !page.startsWith('docs/records/'));
+const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page));
 
 /** The blocks that tests pass to a shell. A block that appears on several pages needs only one test. */
 function blocksInTests(): string[] {

@@ -6,7 +6,7 @@ import { measure } from '../../../simulator/scenarios/scenario-run.js';
 import { jobOfPage, lineOf } from '../../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 
-const page = read('docs/records/simulated-and-measured.md');
+const page = read('bench/records/simulated-and-measured.md');
 const { shapes, seeds, load } = jobOfPage();
 
 /**

@@ -8,11 +8,10 @@ import { listPages, routeOf, sidebarOf } from '../../../tools/site/navigation.mj
 import { CHROMIUM } from '../../support/chromium.js';
 import { anchorsOf, PAGES, read, root } from './support/pages.js';
 
-it('the sidebar adds pages that the index omits, and omits records and pages that do not exist', () => {
+it('the sidebar adds pages that the index omits, and omits pages that do not exist', () => {
   const pages = new Map([
     ['docs/index.md', '# Documentation\n\n## Start\n\n- [Install](install.md): how\n- [Gone](gone.md)\n'],
     ['docs/install.md', '# Installation\n'],
-    ['docs/records/clients.md', '# Records\n'],
     ['docs/new.md', '# A new page\n'],
   ]);
   expect(sidebarOf(pages)).toMatchObject([

@@ -99,11 +99,10 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
     await shell.must(`${example('docs/fleets.md', 'sentinel synth charts/staging')}diff -r before dist`);
   });
 
-  it('generate the packages for other languages, and simulate the durable profile, in a clone', async () => {
+  it('simulate the durable profile in a clone', async () => {
     const shell = new Shell(folder);
     await shell.must(`git clone -q '${makeRepository()}' .`);
-    await shell.must(example('docs/languages.md', 'tools/jsii/build.mjs'));
-    expect(shell.read('build/jsii/dist/go/redissentinel/go.mod')).toContain('module ');
+    await shell.must('npm ci');
     // test/simulation runs the full number of schedules.
     expect(await shell.must(example('docs/durable.md', 'npm run simulate', { 1000: '13' }))).toMatch(/\b13\b/);
   });

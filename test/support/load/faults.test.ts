@@ -262,13 +262,13 @@ describe('the report pages', () => {
   it('include one page per profile, with a table for each engine and load', () => {
     expect([...pages.keys()]).toEqual([
       'README.md',
-      'docs/records/clients.md',
+      'bench/records/clients.md',
       'docs/evidence.md',
-      'docs/records/benchmarks.md',
-      'docs/records/faults/strict.md',
-      'docs/records/faults/cache.md',
+      'bench/records/benchmarks.md',
+      'bench/records/faults/strict.md',
+      'bench/records/faults/cache.md',
     ]);
-    expect(pages.get('docs/records/faults/strict.md')?.match(/^## .*$/gm)).toEqual([
+    expect(pages.get('bench/records/faults/strict.md')?.match(/^## .*$/gm)).toEqual([
       '## redis 8.2.2',
       '## redis 8.2.2, writers that pause 1 ms',
     ]);
@@ -286,22 +286,14 @@ describe('the report pages', () => {
     expect(readme).toContain('7 of the 1,300 writes that a replica had confirmed were lost');
   });
 
-  it('are linked from an overview row for each table', () => {
+  it('have an overview row for each table', () => {
     const rows = pages
       .get('docs/evidence.md')
       ?.split('\n')
       .map((line) => line.split(/ *\| */));
-    expect(rows).toContainEqual(
-      expect.arrayContaining(['[redis 8.2.2](records/faults/strict.md#redis-822)', '1,200', 'never', 'always']),
-    );
-    expect(rows).toContainEqual(
-      expect.arrayContaining(['[valkey 9](records/faults/cache.md#valkey-9)', '2026-11-25', '650']),
-    );
-    expect(rows).toContainEqual(
-      expect.arrayContaining([
-        '[redis 8.2.2, writers that pause 1 ms](records/faults/strict.md#redis-822-writers-that-pause-1-ms)',
-      ]),
-    );
+    expect(rows).toContainEqual(expect.arrayContaining(['redis 8.2.2', '1,200', 'never', 'always']));
+    expect(rows).toContainEqual(expect.arrayContaining(['valkey 9', '2026-11-25', '650']));
+    expect(rows).toContainEqual(expect.arrayContaining(['redis 8.2.2, writers that pause 1 ms']));
   });
 });
 

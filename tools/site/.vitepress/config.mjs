@@ -56,8 +56,8 @@ export default defineConfig({
             boost: { title: 12, titles: 2, text: 1 },
             // Abbreviations must match exactly, or "OOM" would find "room".
             fuzzy: (term) => (term.length > 5 ? 0.2 : false),
-            // Guides rank above generated references and records.
-            boostDocument: (id) => (/\/(api|configuration\/\w+|internals|records|CHANGELOG)\b/.test(id) ? 0.3 : 1),
+            // Guides rank above generated references.
+            boostDocument: (id) => (/\/(api|configuration\/\w+|internals|CHANGELOG)\b/.test(id) ? 0.3 : 1),
           },
         },
       },

@@ -3,17 +3,24 @@ import { join } from 'node:path';
 
 export const root = join(import.meta.dirname, '../../../..');
 
+function pagesIn(folder: string): string[] {
+  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.md'))
+    .map((file) => `${folder}/${file}`)
+    .sort();
+}
+
 /** All documentation pages, relative to the repository root. */
 export const PAGES: readonly string[] = [
   'README.md',
   'CONTRIBUTING.md',
   'CHANGELOG.md',
   'SECURITY.md',
-  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md'))
-    .map((file) => `docs/${file}`)
-    .sort(),
+  ...pagesIn('docs'),
 ];
+
+/** The pages with raw results, which are neither in the package nor on the site. */
+export const RECORDS: readonly string[] = pagesIn('bench/records');
 
 export function read(page: string): string {
   return readFileSync(join(root, page), 'utf8');
