@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
-import { example } from '../../repository/docs/support/examples.js';
+import { example, WITH_TOPOLOGY_FILE } from '../../repository/docs/support/examples.js';
 import { everyFeature } from '../../support/every-feature.js';
 import { CPU_QUOTA, SMALL_EPHEMERAL_DEFAULT } from './support/admission.js';
 import { Shell } from './support/documented.js';
@@ -82,7 +82,7 @@ describe('the documented commands', () => {
     expect(await configs()).toHaveLength(2);
 
     expect(await names('pvc')).toHaveLength(4);
-    await shell.must(example('docs/day-2.md', 'delete -f dist/production'));
+    await shell.must(example('docs/day-2.md', 'delete -f dist/', WITH_TOPOLOGY_FILE));
     expect((await names('pvc,configmaps,secrets,jobs')).filter((name) => !name.includes('kube-root-ca'))).toEqual([
       'persistentvolumeclaim/postgres',
       'configmap/postgres',

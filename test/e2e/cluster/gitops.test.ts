@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ARCHIVE_PORT } from '../../../src/contract/ports.js';
-import { example } from '../../repository/docs/support/examples.js';
+import { example, WITH_TOPOLOGY_FILE } from '../../repository/docs/support/examples.js';
 import { check } from '../../support/load/checker.js';
 import { CONFIRMED } from '../../support/shell.js';
 import { redisCli, startRedis } from './examples/support.js';
@@ -101,7 +101,7 @@ async function expectOnlyGit({ shell, values }: SyncedRepository): Promise<void>
   }
   await shell.must(example('docs/gitops.md', 'prune production', values));
   expect(await extra()).toEqual([]);
-  expect(await shell.must(example('docs/gitops.md', 'kubectl diff', values))).toBe('');
+  expect(await shell.must(example('docs/gitops.md', 'kubectl diff', { ...values, ...WITH_TOPOLOGY_FILE }))).toBe('');
   await shell.must('cdkrs verify production');
 }
 

@@ -9,6 +9,7 @@ import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import * as library from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { esbuildAssets } from '../../../tools/build/asset-plugins.mjs';
+import { mainOf } from './support/apps.js';
 import { BLOCKS, type Block, root } from './support/pages.js';
 
 /** The examples in docstrings, and so in the API reference, are fragments that may use these names. */
@@ -19,7 +20,9 @@ declare const app: App, chart: Chart, cache: RedisSentinel, deployment: Deployme
 `;
 
 const blocks = BLOCKS.filter(({ language }) => language === 'ts').map((block) =>
-  block.page === 'docs/api.md' ? { ...block, text: `${PREAMBLE}{\n${block.text}}\n` } : block,
+  block.page === 'docs/api.md'
+    ? { ...block, text: `${PREAMBLE}{\n${block.text}}\n` }
+    : { ...block, text: mainOf(block) },
 );
 
 // The folder is inside the repository, so that imports resolve to its node_modules.
@@ -38,6 +41,13 @@ describe('the TypeScript in the documentation', () => {
         noEmit: true,
         declaration: false,
         noUnusedLocals: false,
+        // The template of `cdk8s init` imports types without `type`.
+        verbatimModuleSyntax: false,
+        // test/repository/package/installed.test.ts compiles examples with the version that they import.
+        paths: {
+          'cdk8s-redis-sentinel': ['../../src/index.ts'],
+          'cdk8s-plus-33': ['../../node_modules/cdk8s-plus-34'],
+        },
       },
       include: ['*.ts', '../../src/assets.d.ts'],
     };
@@ -61,7 +71,7 @@ describe('the TypeScript in the documentation', () => {
 });
 
 const pairs = blocks
-  .filter(({ words }) => words.length > 0)
+  .filter(({ words }) => !['chart', 'continued', undefined].includes(words[0]))
   .map((block) => {
     const [name = ''] = block.words;
     const topology = BLOCKS.find(

@@ -12,7 +12,8 @@ function commandsOf(page: string): string[] {
   return blocksOf(page)
     .filter(({ language }) => language === 'sh')
     .flatMap(({ text }) => text.split('\n'))
-    .filter((line) => line.startsWith(CLI) || line.startsWith('kubectl apply -f '));
+    .filter((line) => line.startsWith(CLI) || line.startsWith('kubectl apply -f '))
+    .filter((line) => !line.includes('--cluster'));
 }
 
 it.each(['docs/cli.md', 'docs/getting-started.md'])('the commands of %s write the folder that they apply', (page) => {

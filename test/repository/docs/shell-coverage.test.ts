@@ -7,6 +7,7 @@ import { PAGES, read, root } from './support/pages.js';
 /** The shell blocks that no test can run, each as its page, a part of its text, and the reason. */
 const NOT_RUN = [
   ['README.md', 'npm ci && npm test', 'it runs this test suite'],
+  ['docs/getting-started.md', 'cdk8s-cli init', 'it downloads a schema from GitHub, so the tests copy its template'],
   ['docs/getting-started.md', 'kind create cluster', 'kind needs Docker, so only the other three commands are run'],
   ['docs/day-2.md', 'annotate externalsecret', 'it needs the External Secrets Operator'],
   ['docs/day-2.md', 'sops set', 'it needs the private key of an encrypted file'],

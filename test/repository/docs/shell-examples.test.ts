@@ -5,25 +5,29 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { Shell } from '../../support/shell.js';
 import { contents, folderWith } from '../../unit/cli/command.js';
-import { example } from './support/examples.js';
+import { example, WITH_TOPOLOGY_FILE } from './support/examples.js';
 
 const long = { tags: 'long' };
 const isInstalled = (...programs: string[]) => programs.every((name) => !spawnSync(name, ['--help']).error);
 const project = () =>
   new Shell(folderWith(), { 'charts/production.yaml': 'auth: { generated: {} }\nverification: true\n' });
 
-it('getting started creates a topology, its manifests and its connection details', async () => {
+it('getting started creates a topology file and its manifests, for a cluster with one node', async () => {
   const shell = new Shell(folderWith());
-  await shell.must(example('docs/getting-started.md', 'init charts/demo.yaml'));
+  const [offline = ''] = example('docs/getting-started.md', 'init charts/demo.yaml').split('kubectl');
+  await shell.must(offline);
   expect(shell.read('dist/demo/demo.k8s.yaml')).toContain('kind: StatefulSet');
-  expect(await shell.must(example('docs/getting-started.md', 'client demo'))).toContain('demo-auth');
+  expect(shell.read('dist/demo/demo.k8s.yaml')).not.toContain('requiredDuringScheduling');
 });
 
 it('client prints the settings for an application', long, async () => {
   const shell = project();
   expect(await shell.must(example('docs/applications.md', 'client charts/'))).toContain('REDIS_SENTINELS=');
-  expect(await shell.must(example('docs/clients.md', '--format values'))).toContain('production-auth');
-  expect(await shell.must(example('docs/clients.md', '--format sidecar'))).toContain('haproxy');
+  await shell.must('cdkrs synth');
+  expect(await shell.must(example('docs/clients.md', '--format values', WITH_TOPOLOGY_FILE))).toContain(
+    'production-auth',
+  );
+  expect(await shell.must(example('docs/clients.md', '--format sidecar', WITH_TOPOLOGY_FILE))).toContain('haproxy');
 });
 
 it('synth writes plain YAML, a Kustomize base and a Helm chart', long, async () => {

@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fleetFiles } from '../../support/fleet.js';
 import { Shell } from '../../support/shell.js';
-import { ARCHIVE, example, PACK, PACKAGE } from '../docs/support/examples.js';
-import { blocksOf, PAGES } from '../docs/support/pages.js';
+import { documentedMain, newApp } from '../docs/support/apps.js';
+import { ARCHIVE, example, PACK, PACKAGE, WITH_TOPOLOGY_FILE } from '../docs/support/examples.js';
+import { PAGES } from '../docs/support/pages.js';
 
 // Installs the package into an empty folder from an archive and from a Git URL, as a user would.
 
@@ -45,7 +46,7 @@ const WAYS: [string, () => string][] = [
 
 describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (_, install) => {
   it('the CLI runs, and the documentation is included', { timeout: 900_000 }, async () => {
-    const shell = new Shell(folder);
+    const shell = new Shell(folder, { 'package.json': '{}' });
     const app = shell.folder;
     await shell.must(install());
     const command = join(app, 'node_modules/.bin/cdk8s-redis-sentinel');
@@ -60,13 +61,20 @@ describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm regist
 });
 
 describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', () => {
-  it.each([ARCHIVE, root])("install %s in a cdk8s app, in which the README's bind() works", async (source) => {
-    const bind = blocksOf('README.md').find(({ text }) => text.includes('.bind('));
-    const shell = new Shell(folder, { 'package.json': '{}', 'main.mjs': bind?.text ?? '' });
-    await shell.must(`npm install --ignore-scripts cdk8s constructs cdk8s-plus-27 && ${PACK}`);
-    await shell.must(`${example('README.md', 'npm install', { [PACKAGE]: source })}node main.mjs`);
-    expect(shell.read('dist/shop.k8s.yaml')).toContain('name: REDIS_SENTINELS');
-  });
+  it.each([ARCHIVE, root])(
+    'install %s in a new cdk8s app, whose first examples compile and fit one node',
+    async (source) => {
+      const shell = new Shell(folder, newApp());
+      await shell.must(`${PACK}\n${example('README.md', 'npm install', { [PACKAGE]: source })}`);
+      for (const page of ['README.md', 'docs/getting-started.md']) {
+        shell.write({ 'main.ts': documentedMain(page, '.bind(') });
+        const manifest = await shell.must('npm run -s compile && npx cdk8s synth >/dev/null && cat dist/*');
+        expect(manifest).toContain('name: REDIS_PASSWORD_FILE');
+        expect(manifest).not.toContain('requiredDuringScheduling');
+      }
+    },
+    600_000,
+  );
 
   it('set up a GitOps repository, and describe a change for a pull request', async () => {
     const shell = new Shell(folder);
@@ -75,12 +83,12 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
       ${PACK}`);
     await shell.must(example('docs/gitops.md', 'npm install', { [PACKAGE]: ARCHIVE }));
     await shell.must('npx cdkrs init charts/production.yaml');
-    await shell.must(example('docs/gitops.md', 'git commit'));
+    await shell.must(example('docs/gitops.md', 'Add Redis'));
     const pushed = await shell.must('git -C ../origin ls-tree -r --name-only main');
     expect(pushed).toContain('dist/production/production.k8s.yaml');
     expect(pushed).not.toContain('node_modules');
 
-    const comment = example('docs/gitops.md', 'comment.md');
+    const comment = `npx cdkrs synth\n${example('docs/gitops.md', 'comment.md', WITH_TOPOLOGY_FILE)}`;
     await shell.must(`echo 'maxmemoryPolicy: allkeys-lru' >>charts/production.yaml\n${comment}`);
     expect(shell.read('comment.md')).toContain('allkeys-lru');
     await shell.must(`echo 'persistence: { size: 4Gi }' >>charts/production.yaml\n${comment}`, { failures: [1] });

@@ -1,7 +1,7 @@
 // @module-tag long
 // The tests follow one topology from the quick start to its removal, so they depend on their order.
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { ARCHIVE, example, PACK, PACKAGE } from '../../../repository/docs/support/examples.js';
+import { ARCHIVE, example, PACK, PACKAGE, WITH_TOPOLOGY_FILE } from '../../../repository/docs/support/examples.js';
 import { CONFIRMED } from '../../../support/shell.js';
 import type { Deployment } from '../support/deployment.js';
 import { Shell } from '../support/documented.js';
@@ -26,13 +26,11 @@ const names = async (kind: string) => (await shell.must(`kubectl get ${kind} -o 
 const volumes = (path: string) => shell.must(`kubectl get pvc -o jsonpath='{.items[*].spec.${path}}'`);
 
 it('the quick start installs the package and deploys a topology that passes its checks', async () => {
-  await shell.must(PACK);
+  await shell.must(`${PACK} && npm init -y`);
   // The other guides call their topology `production`.
   await shell.must(example('docs/getting-started.md', 'npm install', { [PACKAGE]: ARCHIVE }));
-  await shell.must(example('docs/getting-started.md', 'init charts/demo.yaml', { demo: 'production' }));
-  // Other tests load the machine, so the agents can take longer to reply than the default timeout of `status` allows.
-  const values = { demo: 'production', 'status production': 'status production --timeout 30s' };
-  expect(await shell.must(example('docs/getting-started.md', 'kubectl apply', values))).toContain(
+  const values = { demo: 'production' };
+  expect(await shell.must(example('docs/getting-started.md', 'init charts/demo.yaml', values))).toContain(
     'production: healthy',
   );
   expect(await shell.must(`cdkrs client production -n ${shell.namespace}`)).toContain('REDIS_SENTINELS=');
@@ -51,7 +49,7 @@ it('the verification runs again, and its drill moves the master', async () => {
 });
 
 it('the CI checks pass unless dist/ is outdated', async () => {
-  const checks = example('docs/gitops.md', 'git diff');
+  const checks = example('docs/gitops.md', 'git diff', WITH_TOPOLOGY_FILE);
   await shell.must('git init -q && git add charts dist && git -c user.name=a -c user.email=a@example.org commit -m a');
   await shell.must(checks);
   await shell.must(`echo 'maxmemoryPolicy: allkeys-lru' >>charts/production.yaml\n${checks}`, { failures: [1] });
@@ -60,9 +58,9 @@ it('the CI checks pass unless dist/ is outdated', async () => {
 
 it('an upgrade to the same version, and the switch to server-side apply, replace no pod', async () => {
   const before = await podIds(production);
-  await shell.must(example('docs/day-2.md', 'npm install', { [PACKAGE]: ARCHIVE }));
-  await shell.must(example('docs/day-2.md', 'preview the change'));
-  await shell.must(example('docs/gitops.md', '--force-conflicts'));
+  await shell.must(example('docs/day-2.md', 'npm install', { [PACKAGE]: ARCHIVE, ...WITH_TOPOLOGY_FILE }));
+  await shell.must(example('docs/day-2.md', 'preview the change', WITH_TOPOLOGY_FILE));
+  await shell.must(example('docs/gitops.md', '--force-conflicts', WITH_TOPOLOGY_FILE));
   await healthy();
   expect(await podIds(production)).toEqual(before);
 });
@@ -81,7 +79,7 @@ it('the volumes move to another storage class and grow, and so does the memory',
   };
 
   edit('1Gi');
-  const printed = await shell.must(example('docs/day-2.md', '--new-volumes'), CONFIRMED);
+  const printed = await shell.must(example('docs/day-2.md', '--new-volumes', WITH_TOPOLOGY_FILE), CONFIRMED);
   for (const command of printed.match(/kubectl delete pvc .*/g) ?? []) {
     await shell.must(command);
     await healthy();
@@ -90,14 +88,13 @@ it('the volumes move to another storage class and grow, and so does the memory',
 
   edit('1Gi', 'size: 9Gi');
   const before = await podIds(production);
-  await shell.must(example('docs/day-2.md', 'resize production --dry-run'), CONFIRMED);
+  await shell.must(example('docs/day-2.md', 'resize dist/ --dry-run', WITH_TOPOLOGY_FILE), CONFIRMED);
   expect(await volumes('resources.requests.storage')).toBe('9Gi 9Gi 9Gi');
   expect(await podIds(production)).toEqual(before);
-  await shell.must('cdkrs synth && kubectl apply -f dist/production');
 
   edit('4Gi');
   // `diff` exits with 3, because Kubernetes would refuse the larger volumes without `resize`.
-  await shell.must(example('docs/day-2.md', 'resize production &&'), { ...CONFIRMED, failures: [3] });
+  await shell.must(example('docs/day-2.md', 'changes nothing if', WITH_TOPOLOGY_FILE), { ...CONFIRMED, failures: [3] });
   expect(await volumes('resources.requests.storage')).toBe('12Gi 12Gi 12Gi');
   expect((await podIds(production)).filter((id) => before.includes(id))).toEqual([]);
   await shell.until('cdkrs cli production -- GET kept', /^yes/);
@@ -108,6 +105,6 @@ it('pruning deletes the old ConfigMap, and uninstalling deletes the rest', async
   expect((await configs()).length).toBeGreaterThan(1);
   await shell.must(example('docs/gitops.md', 'prune production', { ' -n redis': '' }));
   expect(await configs()).toHaveLength(1);
-  await shell.must(example('docs/day-2.md', 'delete -f dist/production'));
+  await shell.must(example('docs/day-2.md', 'delete -f dist/', WITH_TOPOLOGY_FILE));
   expect(await names('statefulsets,services,pvc,secrets,jobs,configmaps')).toEqual(['configmap/kube-root-ca.crt']);
 });

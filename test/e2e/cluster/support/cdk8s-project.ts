@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
+import { TEMPLATE } from '../../../repository/docs/support/apps.js';
 import { ARCHIVE, PACK } from '../../../repository/docs/support/examples.js';
 import { read, root } from '../../../repository/docs/support/pages.js';
 import { Shell } from '../../../support/shell.js';
 import { resultsFolder } from './environment.js';
-
-const TEMPLATE = 'node_modules/cdk8s-cli/templates/typescript-app';
 
 export const PROGRAMS_IMAGE = 'mirror.example.com/platform/redis-programs:1';
 

@@ -72,6 +72,7 @@ export class SyncedRepository {
       .filter(({ text }) => this.recipe.kinds.some((kind) => text.includes(`\nkind: ${kind}\n`)))
       .map(({ text }) =>
         edit(text)
+          .replace('dist/', 'dist/production')
           .replaceAll('redis-production', this.name)
           .replaceAll(/(?<=[nN]amespace: )redis\b/g, this.name)
           .replace('https://git.example.com/platform/redis', `${process.env.GITOPS_URL}/${this.name}`),

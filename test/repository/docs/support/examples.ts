@@ -6,6 +6,9 @@ export const PACKAGE = /npm install (\S+)/.exec(read('README.md'))?.[1] ?? 'no p
 export const PACK = `npm pack --ignore-scripts --silent '${root}'`;
 export const ARCHIVE = `./cdk8s-redis-sentinel-${JSON.parse(read('package.json')).version}.tgz`;
 
+/** The values for `example` that adapt a command for a cdk8s app to a topology file, as docs/day-2.md describes. */
+export const WITH_TOPOLOGY_FILE = { 'npx cdk8s synth': 'npx cdk8s-redis-sentinel synth', 'dist/': 'dist/production' };
+
 /** Returns the shell blocks of a page, including those in list items, but not those of the generated CLI reference. */
 export function examplesOf(page: string): string[] {
   const handWritten = read(page).replace(/<!-- commands -->.*?<!-- end -->/s, '');
