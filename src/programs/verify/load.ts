@@ -81,7 +81,7 @@ export class DrillLoad implements DrillHistory {
       else this.refused++;
       // Do not send a burst of writes to catch up after an outage.
       due = Math.max(due + interval, performance.now());
-      await sleep(due - performance.now());
+      await sleep(Math.max(0, due - performance.now()));
     }
   }
 
