@@ -1,5 +1,6 @@
-# Publishes a release when a version tag is pushed. See "Releases" in CONTRIBUTING.md.
+# Publishes a release when a version tag is pushed. See docs/releasing.md.
 # Jobs that run code from dependencies have read-only permissions, and jobs that can publish run no such code.
+# Those jobs download the build's artifact by its ID, because a check could replace it with another of the same name.
 name: Release
 
 on:
@@ -14,7 +15,7 @@ jobs:
       contents: read
     uses: ./.github/workflows/checks.yml
     with:
-      checks: release
+      checks: pull-request
 
   build:
     permissions:
@@ -23,6 +24,8 @@ jobs:
     timeout-minutes: 10
     env:
       REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
+    outputs:
+      artifact: ${{ steps.upload.outputs.artifact-id }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -53,7 +56,8 @@ jobs:
       - run: tar -czf "release/programs-image-$GITHUB_REF_NAME.tar.gz" programs-image
       - run: tar -czf "release/manifests-$GITHUB_REF_NAME.tar.gz" dist
       - run: node tools/build/sbom.mjs > "release/sbom-$GITHUB_REF_NAME.cdx.json"
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - id: upload
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release
           path: release
@@ -71,7 +75,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
-          name: release
+          artifact-ids: ${{ needs.build.outputs.artifact }}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24 # Includes a version of npm that supports trusted publishing.
@@ -79,7 +83,7 @@ jobs:
       - run: npm publish "./cdk8s-redis-sentinel-${GITHUB_REF_NAME#v}.tgz" --provenance --access public
 
   image:
-    needs: publish
+    needs: [build, publish]
     permissions:
       packages: write
       id-token: write # Cosign signs with the identity of this workflow, so there is no key to store.
@@ -92,7 +96,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
-          name: release
+          artifact-ids: ${{ needs.build.outputs.artifact }}
       - uses: sigstore/cosign-installer@faadad0cce49287aee09b3a48701e75088a2c6ad # v4.0.0
       - run: tar -xzf "programs-image-$GITHUB_REF_NAME.tar.gz"
       - run: >-
@@ -113,7 +117,7 @@ jobs:
           echo "reference=$tagged@$(cat digest)" >>"$GITHUB_OUTPUT"
 
   release:
-    needs: image
+    needs: [build, image]
     permissions:
       contents: write
     runs-on: ubuntu-24.04
@@ -125,6 +129,6 @@ jobs:
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
-          name: release
+          artifact-ids: ${{ needs.build.outputs.artifact }}
       - run: printf '\n\n### Image for images.programs\n\n    %s\n' "$IMAGE" >>notes.md
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md ./*.tgz ./*.tar.gz ./*.cdx.json

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
@@ -120,6 +120,16 @@ describe('npm run check', () => {
     expect(existsSync(join(folder, 'bench/records/checks.jsonl'))).toBe(false);
   });
 
+  it('installs nothing for the smoke test on kind if there is no conda client', () => {
+    const [folder, bin] = [repositoryWith('true'), temporary()];
+    symlinkSync('/bin/sh', join(bin, 'sh'));
+    writeFileSync(join(bin, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
+    const args = ['tools/checks/main.mjs', '--install', '--cluster', 'kind', 'smoke'];
+    const env = { PATH: bin, XDG_CACHE_HOME: temporary(), TMPDIR: temporary() };
+    const result = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8', env });
+    expect(result).toMatchObject({ status: 0, stderr: '' });
+  });
+
   it.each([
     ['smoke', 'The part smoke needs a cluster.'],
     ['release', 'needs a cluster.'],
@@ -129,11 +139,11 @@ describe('npm run check', () => {
   });
 });
 
-it('every push runs the smoke test, and publishing needs all parts', () => {
+it("a tag runs the pull request's checks, which include the smoke test, before it publishes", () => {
   const partsOf = (group: string) => JSON.parse(check(root, '--list', '--json', group).stdout) as string[];
   expect(partsOf('pull-request')).toContain('smoke');
   expect(partsOf('release')).toEqual(expect.arrayContaining([...partsOf('pull-request'), 'machines']));
   const { jobs } = parse(read('.github/workflows/release.yml'));
-  expect(jobs.checks.with).toEqual({ checks: 'release' });
+  expect(jobs.checks.with).toEqual({ checks: 'pull-request' });
   expect(jobs.publish.needs).toContain('checks');
 });

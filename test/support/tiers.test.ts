@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { promisesIn } from '../../tools/checks/results.mjs';
+import { PROMISES } from '../../tools/checks/promises.mjs';
 import { read, root } from '../repository/docs/support/pages.js';
 import { tiersIn } from './tiers.js';
 
@@ -32,9 +32,8 @@ it('every tag is a string literal, because no project would find a test with a c
 });
 
 it("the test of each of the README's promises exists, and is in the quick tier", () => {
-  const rows = promisesIn(read('CONTRIBUTING.md'));
-  expect(rows.length).toBeGreaterThan(15);
-  for (const { file, name } of rows) {
+  expect(PROMISES.length).toBeGreaterThan(15);
+  for (const { file, name } of PROMISES) {
     const source = read(file);
     expect(source, file).toContain(name);
     expect(tiersIn(file, source), file).toContain('quick');

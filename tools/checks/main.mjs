@@ -7,11 +7,11 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PARTS, partsNamed, slackFor } from './parts.mjs';
 import { install } from './programs.mjs';
+import { PROMISES } from './promises.mjs';
 import {
   countsOf,
   judge,
   linesOf,
-  promisesIn,
   RECORDS,
   readRecords,
   record,
@@ -158,7 +158,7 @@ async function runPart(part, options) {
   if (isInterrupted) errors.push('The run was interrupted.');
 
   const mustProve = part.provesPromises && options.filters.length === 0;
-  const promises = mustProve ? promisesIn(readFileSync('CONTRIBUTING.md', 'utf8')) : [];
+  const promises = mustProve ? PROMISES : [];
   const tests = judge(part.name, { tests: reported, errors, promises });
   const seconds = Math.round((Date.now() - began) / 1000);
   if (options.isRecorded) {

@@ -165,6 +165,7 @@ const RELEASE = [
     steps: [vitest('--mode=cluster', shard)],
   })),
   faultCatalogue('default', 'valkey'),
+  { ...faultCatalogue('default', 'redis'), name: 'faults-default-redis' },
   faultCatalogue('strict', 'redis'),
   faultCatalogue('durable', 'redis'),
   faultCatalogue('cache', 'redis'),

@@ -72,6 +72,9 @@ const WITHOUT_CONDA = {
     for (const prefix of ['redis-', 'valkey-']) linkFolder(env, '/usr/bin', prefix);
   },
   'old-redis'() {},
+  // kubectl, Helm and kind must be on the PATH, as they are on GitHub's Arm runners.
+  'cluster-tools'() {},
+  kind() {},
   // The backup tests need `rclone serve s3`, which Debian's rclone lacks.
   tools: (env) => linkFolder(env, fromGo(`github.com/rclone/rclone@v${RCLONE_VERSION}`), 'rclone'),
 };

@@ -14,8 +14,6 @@ export interface ReadmePromise {
 
 export declare function testsIn(report: object, root?: string): TestResult[];
 
-export declare function promisesIn(page: string): ReadmePromise[];
-
 export declare function judge(
   part: string,
   run: { tests?: readonly TestResult[]; errors: readonly string[]; promises?: readonly ReadmePromise[] },

@@ -23,12 +23,6 @@ export function testsIn(report, root = process.cwd()) {
   });
 }
 
-/** Returns the table "Tests of the README's promises" from the text of CONTRIBUTING.md. */
-export function promisesIn(page) {
-  const rows = page.matchAll(/^\| (.+) \| `(test\/integration\/\S+)` \| (.+) \|$/gm);
-  return [...rows].map(([, promise, file, name]) => ({ promise, file, name }));
-}
-
 /**
  * Returns a part's tests, with one more failure for each problem that no test has reported.
  * @param run.tests the tests of all steps, or undefined if no step runs Vitest

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { notesOf } from '../../../tools/build/release-notes.mjs';
 import { read, root } from '../docs/support/pages.js';
 
@@ -63,6 +64,21 @@ describe('the workflows', () => {
   it.each(workflows)('%s pins third-party actions to a commit, with the version in a comment', (_, text) => {
     const others = [...text.matchAll(/uses: (?!\.\/)(.*)/g)].map(([, used]) => used);
     expect(others.filter((used) => !/^[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/.test(used ?? ''))).toEqual([]);
+  });
+
+  // Any job of a run can replace an artifact with another of the same name, and the checks run unlocked packages.
+  it.each(['publish', 'image', 'release'])("the job %s downloads only the build's artifact, by its ID", (name) => {
+    const { jobs } = parse(read('.github/workflows/release.yml'));
+    const using = (job: string, action: string) =>
+      (jobs[job].steps as { uses?: string; id?: string; with?: object }[]).filter(({ uses }) => uses?.includes(action));
+    const expression = (path: string) => `\${{ ${path} }}`;
+    const [upload] = using('build', 'upload-artifact');
+    expect(jobs.build.outputs).toEqual({ artifact: expression(`steps.${upload?.id}.outputs.artifact-id`) });
+    // Without this dependency, the ID would be empty, and the action would download every artifact.
+    expect(jobs[name].needs).toContain('build');
+    expect(using(name, 'download-artifact').map((step) => step.with)).toEqual([
+      { 'artifact-ids': expression('needs.build.outputs.artifact') },
+    ]);
   });
 
   const hasActionlint = spawnSync('actionlint', ['--version']).status === 0;

@@ -1,0 +1,3 @@
+import type { ReadmePromise } from './results.mjs';
+
+export declare const PROMISES: readonly ReadmePromise[];
