@@ -62,7 +62,9 @@ async function fill(source: PlainServer, gigabytes: number, fields: number): Pro
       await source.lua(`for i = ${from}, ${Math.min(count, from + ELEMENTS_PER_SCRIPT - 1)} do ${statement} end`);
     }
   };
-  const text = randomBytes(ENTRY_BYTES / 2).toString('hex');
-  await repeat((gigabytes * 1e9) / ENTRY_BYTES, `r('XADD', 'stream', '*', 'field', '${text}')`);
+  // The entries of one node of the stream are compressed together, so neighbours must differ.
+  const noise = randomBytes(16 * ENTRY_BYTES).toString('base64');
+  const entry = `('${noise}'):sub(i % 16 * ${ENTRY_BYTES} + 1, (i % 16 + 1) * ${ENTRY_BYTES})`;
+  await repeat((gigabytes * 1e9) / ENTRY_BYTES, `r('XADD', 'stream', '*', 'field', ${entry})`);
   await repeat(fields, "r('HSET', 'hash', 'field:' .. i, 'value:' .. i)");
 }

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/large [--sizes 2,4,8] [--profiles strict,default] [--servers 3] [--faults 'master killed,...']
+// node bench/run.mjs bench/large [--sizes 1,2] [--profiles strict,default] [--servers 3] [--faults 'master killed,...']
 //   Fills a topology with the given gigabytes of data, injects faults, and prints the write outage, recovery time, data
 //   loss, syncs, load times and memory usage. It needs a disposable cluster and the environment of test:faults.
 //   The nodes need three times the memory of a server (twice with two servers, which `strict` does not allow), and the
@@ -30,7 +30,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({
     args: [...args],
     options: {
-      sizes: { type: 'string', default: '2,4,8' },
+      sizes: { type: 'string', default: '1' },
       profiles: { type: 'string', default: 'strict,default' },
       servers: { type: 'string', default: '3' },
       faults: { type: 'string', default: FAULTS },

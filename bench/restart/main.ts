@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 4096] [--profile strict] [--updates 1] [--crashes 1]
+// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 1024] [--profile strict] [--updates 1] [--crashes 1]
 //   Rehearses a rolling update and crashes of the master, with 2,000 writes a second. The built checkouts take turns, and
 //   only one topology runs at a time. It needs four times the data's size in memory, and as much on disk.
 //   Exits with 1 if a write is lost.
@@ -13,14 +13,14 @@ import { synthesizeWith } from '../../test/support/checkout.js';
 
 const TIMEOUT_MS = 300_000;
 const LOAD = { writers: 40, perSecond: 50 };
-/** The values are large, so that filling takes little CPU time. They compress to a quarter, as JSON does. */
+/** The values are large, so that filling takes little CPU time. They are random, so that the files do not compress. */
 const VALUE_BYTES = 16_000;
 const KEYS_PER_SCRIPT = 256;
 const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('COPY', 'original', 'data:' .. ARGV[2] .. ':' .. key) end";
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { mebibytes: option('4096'), profile: option('strict'), updates: option('1'), crashes: option('1') };
+  const options = { mebibytes: option('1024'), profile: option('strict'), updates: option('1'), crashes: option('1') };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   if (positionals.length === 0) throw new Error('Pass the folder of each checkout to measure.');
   const [mebibytes, updates, crashes] = [Number(values.mebibytes), Number(values.updates), Number(values.crashes)];
@@ -47,9 +47,7 @@ async function fill(rehearsal: Rehearsal, mebibytes: number): Promise<void> {
   const master = await settled(rehearsal);
   const onAll = (...command: string[]) =>
     Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
-  const value = randomBytes(VALUE_BYTES / 8)
-    .toString('hex')
-    .padEnd(VALUE_BYTES);
+  const value = randomBytes(VALUE_BYTES).toString('base64').slice(0, VALUE_BYTES);
   await rehearsal.view.redis(master, 'SET', 'original', value);
   for (let step = 0; step * KEYS_PER_SCRIPT * VALUE_BYTES < mebibytes * 2 ** 20; step++) {
     await rehearsal.view.redis(master, 'EVAL', FILL, '0', String(KEYS_PER_SCRIPT), String(step));

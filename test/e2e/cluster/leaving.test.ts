@@ -17,7 +17,7 @@ import { sleep } from './support/wait.js';
 /** How long the load runs before and after the cutover. */
 const WRITING_MS = 20_000;
 
-it('a topology with 2 GB migrates to a stock Redis at 2,000 writes per second', async () => {
+it('a topology with 1 GB migrates to a stock Redis at 2,000 writes per second', async () => {
   const manifest = await synthesized('leaving.yaml');
   const topology = await Deployment.create(manifest, 'leaving');
   onTestFinished(() => topology.delete());

@@ -23,7 +23,7 @@ it.each([
   ['7.0.15', 'redis'],
   ['7.0.15', 'valkey'],
   ['8.0.2', 'valkey'],
-])('a plain Redis %s with 2 GB moves to a topology of %s under load', async (version, engine) => {
+])('a plain Redis %s with 1 GB moves to a topology of %s under load', async (version, engine) => {
   const objects = objectsOf(`${TOPOLOGY}engine: ${engine}\n`) as unknown as KubeObject[];
   const topology = await Deployment.create(RenderedTopology.from(objects, 'cache'), `plain-${version[0]}-${engine}`);
   onTestFinished(() => topology.delete());

@@ -9,7 +9,7 @@ import { provideImages } from './support/images.js';
 import { expectSeamlessCutover } from './support/loaded-cut.js';
 import { synthesized } from './support/synth.js';
 
-it('a topology with 2 GB is renamed at 2,000 writes per second', async () => {
+it('a topology with 1 GB is renamed at 2,000 writes per second', async () => {
   const [first, second] = await Promise.all([synthesized('first.yaml'), synthesized('second.yaml')]);
   const topology = await Deployment.create(first, 'renamed');
   onTestFinished(() => topology.delete());

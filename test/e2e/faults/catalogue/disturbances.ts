@@ -12,8 +12,8 @@ const AS_LONG_AS_IT_LASTS = DISTURBANCE_SECONDS * 1000;
 /** In seconds. A pause is shorter than the 0.9 s after which the master's node can be considered lost. */
 const AGENT_PAUSE = { pause: 0.7, between: 2.3 };
 const NODE_PAUSE_SECONDS = 1;
-/** 4 GB. */
-const LARGE = { keys: 400_000, bytes: 10_000 };
+/** 1 GB. */
+const LARGE = { keys: 100_000, bytes: 10_000 };
 
 /** Expects no failover and no lost write, but allows this outage in milliseconds. */
 const slowed = (outage: number) => (): Guarantees => ({ ...undisturbed(), outage });
@@ -80,10 +80,11 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
     heal: (target) => target.node('heal', target.master),
   },
   {
-    name: 'files of 4 GB rewritten',
-    does: `Makes every server repeatedly rewrite its 4 GB append-only file for ${DISTURBANCE_SECONDS} s.`,
+    name: 'files of 1 GB rewritten',
+    does: `Makes every server repeatedly rewrite its 1 GB append-only file for ${DISTURBANCE_SECONDS} s.`,
     needs: 'nothing',
-    shape: { memory: 8 },
+    // The large files would slow down the later faults on a shared topology.
+    shape: {},
     promises: (facts) => (facts.persistent ? { ...undisturbed(), healthy: 300 } : undefined),
     async prepare(target) {
       await target.inPod(target.master, 'redis', 'fill.sh', String(LARGE.keys), String(LARGE.bytes));

@@ -49,15 +49,14 @@ export const SERVERS: readonly CatalogueFault[] = [
     name: 'master of 1 GB killed',
     does: 'Kills a master that holds 1 GB in 100,000 keys.',
     needs: 'agents',
+    // The large files would slow down the later faults on a shared topology.
+    shape: {},
     // The old master must read and write 1 GB, from its own files or from a full sync.
     promises: (facts) => ({ ...killed(facts), healthy: 180 }),
     async prepare(target) {
       await target.inPod(target.master, 'redis', 'fill.sh', String(LARGE.keys), String(LARGE.bytes));
     },
     inject: (target) => target.signal('KILL', 'redis', target.master),
-    async tidy(target) {
-      await target.inPod(target.master, 'redis', 'empty.sh', String(LARGE.keys));
-    },
   },
   {
     name: 'replica starved then master killed',

@@ -50,6 +50,8 @@ export const VOLUMES: readonly CatalogueFault[] = [
     name: 'last master lost as it loads after a stop of all',
     does: 'Crashes all pods. While the last master reloads its data, cordons its node and force-deletes its pod.',
     needs: 'agents',
+    // The large files would slow down the later faults on a shared topology.
+    shape: {},
     promises: withoutMaster,
     async prepare(target) {
       await target.inPod(target.master, 'redis', 'fill.sh', String(LARGE.keys), String(LARGE.bytes));
@@ -61,9 +63,6 @@ export const VOLUMES: readonly CatalogueFault[] = [
       await target.replaced(target.facts.abandonedAfter / 1000 + ELECTION_SECONDS);
     },
     heal: (target) => target.readmit(),
-    async tidy(target) {
-      await target.inPod(target.master, 'redis', 'empty.sh', String(LARGE.keys));
-    },
   },
   {
     name: 'all pods deleted and the volume of the master lost',
