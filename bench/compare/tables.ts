@@ -28,7 +28,7 @@ export function comparisonPages(trials: Trials, read: (page: string) => string):
   return new Map(Object.entries(sections).map(([page, text]) => [page, filled(read(page), 'comparison', text)]));
 }
 
-/** Returns the README's table of medians and losses. */
+/** Returns the README's table of medians and losses, below the conditions of the trials. */
 export function summary(trials: Trials): string {
   const systems = Object.keys(SUMMARY_COLUMNS);
   const faults = Object.entries(FAULTS).map(([part, fault]) => [
@@ -39,7 +39,8 @@ export function summary(trials: Trials): string {
     title,
     ...systems.map((system) => medianOf(cellOf(trials, part, system), field, rounded(0))),
   ]);
-  return markdownTable(['Fault or cost', ...Object.values(SUMMARY_COLUMNS)], [...faults, ...costs]).join('\n');
+  const table = markdownTable(['Fault or cost', ...Object.values(SUMMARY_COLUMNS)], [...faults, ...costs]);
+  return [conditionsOf(trials), '', ...table].join('\n');
 }
 
 /** Returns the conditions of the trials, every figure with its range, and the failed trials. */
@@ -54,10 +55,8 @@ export function fullTables(trials: Trials): string {
 }
 
 export function conditionsOf(trials: readonly TrialConditions[]): string {
-  const all = (field: 'date' | 'commit' | 'platform') =>
-    [...new Set(trials.map((trial) => trial[field]))].join(' and ');
-  const loads = trials.map(({ loadAverage }) => loadAverage);
-  return `Measured on ${all('date')} at commit ${all('commit')}, with ${all('platform')}. The load average was ${Math.min(...loads)} to ${Math.max(...loads)}.`;
+  const all = (field: 'date' | 'platform') => [...new Set(trials.map((trial) => trial[field]))].join(' and ');
+  return `Measured on ${all('date')} with ${all('platform')}.`;
 }
 
 function faultTable(trials: Trials): string[] {

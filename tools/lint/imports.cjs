@@ -53,7 +53,7 @@ function listedRule(parent, subfolders) {
 }
 
 const AGENT = '^src/programs/agent/';
-/** The agent's folders, from the bottom. The map in CONTRIBUTING.md has the same order. */
+/** The agent's folders, from the bottom. docs/internals.md has the same order. */
 const AGENT_ORDER = [
   // The plumbing.
   'common',

@@ -25,7 +25,7 @@ export interface Maintenance {
   readonly source: string;
 }
 
-/** The date on which `ADVISORIES` was last checked against its sources. CONTRIBUTING.md describes the procedure. */
+/** The date on which `ADVISORIES` was last checked against its sources. docs/releasing.md describes the procedure. */
 export const LAST_CHECKED = '2026-12-18';
 
 export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {

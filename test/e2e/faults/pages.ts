@@ -80,7 +80,7 @@ const HEAD = [
 /** Returns a table with one row per profile and series. */
 function overview(outcomes: readonly Outcome[]): string {
   const series = groups(outcomes, (outcome) => `${outcome.topology.profile}, ${seriesOf(outcome)}`);
-  return [...markdownTable(HEAD, [...series.values()].map(overviewRow)), '', total(outcomes)].join('\n');
+  return markdownTable(HEAD, [...series.values()].map(overviewRow)).join('\n');
 }
 
 function overviewRow(runs: readonly Outcome[]): string[] {
