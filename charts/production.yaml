@@ -12,8 +12,8 @@ memory: 1Gi
 auth:
   secret: { name: production-auth, key: password }
 
-# Each server's volume. Allow at least three times `memory`, because a rewrite of the append-only file needs space for
-# both the old and the new file.
+# Each server's volume. Allow at least four times `memory`, for a rewrite of the append-only file and for one kept copy
+# of old data.
 persistence:
   size: 8Gi
 

@@ -2,7 +2,7 @@
 //   Fills a topology with the given gigabytes of data, injects faults, and prints the write outage, recovery time, data
 //   loss, syncs, load times and memory usage. It needs a disposable cluster and the environment of test:faults.
 //   The nodes need three times the memory of a server (twice with two servers, which `strict` does not allow), and the
-//   volumes three times as much again.
+//   volumes four times as much again.
 
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';

@@ -17,7 +17,7 @@ export interface VolumeOptions {
   /**
    * The size of each server's volume. It must be at least twice `memory`, because rewriting the append-only file needs
    * room for the old and the new file. Use `cdkrs resize` to change the size later.
-   * @default Size.gibibytes(8) - or three times `memory` if that is larger
+   * @default Size.gibibytes(8) - or four times `memory` if that is larger
    */
   readonly size?: Size;
   /**

@@ -75,7 +75,7 @@ export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shap
     persistence:
       profile === 'cache'
         ? Persistence.none()
-        : Persistence.appendOnly({ size: Size.gibibytes(Math.max(8, 3 * memory)) }),
+        : Persistence.appendOnly({ size: Size.gibibytes(Math.max(8, 4 * memory)) }),
     verification: true,
   });
   const manifest = RenderedTopology.from(chart.toJson() as KubeObject[], `${profile} on ${engine}`);

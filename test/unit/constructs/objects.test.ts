@@ -218,8 +218,8 @@ describe('persistence', () => {
 
   test.each([
     { memory: Size.mebibytes(512), storage: '8Gi' },
-    { memory: Size.gibibytes(3), storage: '9Gi' },
-    { memory: Size.gibibytes(16), storage: '48Gi' },
+    { memory: Size.gibibytes(3), storage: '12Gi' },
+    { memory: Size.gibibytes(16), storage: '64Gi' },
   ])('requests $storage for $memory.amount of memory, enough for an AOF rewrite', ({ memory, storage }) => {
     const [claim] = synth({ memory }).one('StatefulSet').spec.volumeClaimTemplates;
     expect(claim.spec.resources.requests.storage).toBe(storage);

@@ -104,12 +104,11 @@ export function resolvePersistence(
 }
 
 /**
- * Returns the default volume size: three times `memory`, but at least 8 GiB. During an AOF rewrite, the volume holds
- * the old base file, the writes appended since, and the new base file.
+ * Returns the default volume size, which has room for five files of the size of `maxmemory`. An AOF rewrite needs three:
+ * the old base file, the writes appended since, and the new base file. A kept copy of old data needs two more.
  */
 function defaultVolume(memory: Size): Size {
-  const threefold = Math.ceil((3 * bytes(memory)) / 2 ** 30);
-  return Size.gibibytes(Math.max(8, threefold));
+  return Size.gibibytes(Math.max(8, Math.ceil((4 * bytes(memory)) / 2 ** 30)));
 }
 
 export function* persistenceRules(

@@ -95,7 +95,7 @@ it('the volumes move to another storage class and grow, and so does the memory',
   edit('4Gi');
   // `diff` exits with 3, because Kubernetes would refuse the larger volumes without `resize`.
   await shell.must(example('docs/day-2.md', 'changes nothing if', WITH_TOPOLOGY_FILE), { ...CONFIRMED, failures: [3] });
-  expect(await volumes('resources.requests.storage')).toBe('12Gi 12Gi 12Gi');
+  expect(await volumes('resources.requests.storage')).toBe('16Gi 16Gi 16Gi');
   expect((await podIds(production)).filter((id) => before.includes(id))).toEqual([]);
   await shell.until('cdkrs cli production -- GET kept', /^yes/);
 });

@@ -140,7 +140,7 @@ export const CASES: readonly Case[] = [
     'memory: 4Gi',
     'volumes',
     'refused',
-    /becomes 12Gi instead of 8Gi/,
+    /becomes 16Gi instead of 8Gi/,
   ],
   ['a smaller volume', '', 'persistence: { size: 4Gi }', 'volumes', 'refused', /Volumes cannot shrink/],
   [

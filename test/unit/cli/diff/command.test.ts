@@ -185,7 +185,7 @@ describe('the warnings of synth', () => {
     const { status, stderr } = run(['synth', 'shop.yaml'], { cwd });
     expect(status).toBe(0);
     expect(stderr).toMatch(
-      /^warning: shop\.yaml: The volume of each server becomes 12Gi instead of 8Gi\..*: cdk8s-redis-sentinel resize shop\.yaml\nThese warnings compare with the previous dist\/shop\. Ignore them if the topology is not deployed yet\.\n$/,
+      /^warning: shop\.yaml: The volume of each server becomes 16Gi instead of 8Gi\..*: cdk8s-redis-sentinel resize shop\.yaml\nThese warnings compare with the previous dist\/shop\. Ignore them if the topology is not deployed yet\.\n$/,
     );
     expect(run(['synth', 'shop.yaml'], { cwd }).stderr).toBe('');
   });
