@@ -159,7 +159,8 @@ export class RedisConfig {
     return [
       // Redis 8.2 and 8.4 were reported to crash with both features, and the cause is unknown (redis#14706).
       ...(engine.kind === 'redis' && ioThreads > 1 ? [['activedefrag', 'no'] as const] : []),
-      ['active-defrag-ignore-bytes', Math.floor(this.budget.memory / 32)],
+      // With the 64 KiB pages of the arm64 images, up to 14 MiB of gaps cannot be closed, and the server would never stop trying.
+      ['active-defrag-ignore-bytes', Math.max(16 * MIB, Math.floor(this.budget.memory / 32))],
       // The effort rises from 1% of a CPU at 5% fragmentation, which the budget allows, to 50% of a CPU at 25%.
       ['active-defrag-threshold-lower', 5],
       ['active-defrag-threshold-upper', 25],

@@ -17,7 +17,8 @@ const MIN_INTERVAL_MS = 100;
 const MAX_INTERVAL_MS = 10_000;
 /** The replicas are read again after this many bytes of writes, so that an idle topology stays idle. */
 const REPLICA_READING_BYTES = 2 ** 18;
-const MAX_REPLICA_READING_AGE_MS = 2000;
+/** A reading must last until the next check, which comes late on a large server. */
+const MAX_REPLICA_READING_AGE_MS = MAX_INTERVAL_MS + 2000;
 const INFO = ['INFO', 'memory', 'replication'];
 
 /** The value of `maxmemory` that one server process had before the agent lowered it. */
@@ -42,9 +43,8 @@ export function maxmemoryBeforeLowering(runDir: string, run: string | undefined)
 }
 
 /**
- * Lowers a master's `maxmemory` for as long as fragmentation would otherwise get a server OOM-killed. The master then
- * evicts keys earlier or, without eviction, rejects writes earlier. Replicas ignore `maxmemory`, and can be more
- * fragmented than their master, so the master's agent protects them too.
+ * Lowers a cache's `maxmemory` for as long as fragmentation would otherwise get a server OOM-killed. Replicas ignore
+ * `maxmemory`, and can be more fragmented than their master, so the master's agent protects them too.
  */
 export class FragmentationGuard {
   private readonly replicas = new Map<MemberAddress, ReplicaReading>();

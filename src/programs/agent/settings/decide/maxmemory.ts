@@ -23,20 +23,18 @@ export interface MemoryLimits {
   readonly isCache: boolean;
 }
 
-/** The share of its container's limit that a cache may always occupy. The replicas' buffers can need the rest. */
-const CACHE_SHARE = 0.75;
-/** The share for other servers. It is higher, because they reject writes, which also stops their growth at once. */
-const STORE_SHARE = 0.85;
+/** The share of its container's limit that a server may always occupy. The replicas' buffers can need the rest. */
+const OCCUPIED_SHARE = 0.75;
 /** The share of `maxmemory` that always remains for keys and values. */
 const MIN_DATASET_SHARE = 0.1;
-/** The smallest change, as a share of `maxmemory`. The server logs a warning for every reduction. */
+/** The smallest change of a small `maxmemory`, as a share. The server logs a warning for every reduction. */
 const MIN_CHANGE_SHARE = 0.01;
 /** The most data that one change evicts. Evicting a gigabyte at once would stall the master for seconds. */
 const MAX_EVICTED_BYTES = 16 * 2 ** 20;
 
 /** Returns the bytes that each server may occupy. */
-export function ceilingOf({ limit, configured, isCache }: MemoryLimits): number {
-  return Math.max((isCache ? CACHE_SHARE : STORE_SHARE) * limit, normalResidentMemory(configured));
+export function ceilingOf({ limit, configured }: MemoryLimits): number {
+  return Math.max(OCCUPIED_SHARE * limit, normalResidentMemory(configured));
 }
 
 /**
@@ -46,8 +44,10 @@ export function ceilingOf({ limit, configured, isCache }: MemoryLimits): number 
  * cannot use those gaps. The result therefore allows only as much more data as still fits beside them.
  */
 export function safeMaxmemory(master: MemoryReading, replicas: readonly MemoryReading[], limits: MemoryLimits): number {
+  const { configured, current, isCache } = limits;
+  // Other servers would reject writes, and a deletion would make no room, because it only leaves more gaps.
+  if (!isCache) return configured;
   const servers = [master, ...replicas];
-  const { configured, current } = limits;
   const ceiling = ceilingOf(limits);
   // New values often fill the gaps, so fragmentation alone is no reason to begin.
   if (current === configured && servers.every(({ occupied }) => occupied <= ceiling)) return configured;
@@ -55,5 +55,6 @@ export function safeMaxmemory(master: MemoryReading, replicas: readonly MemoryRe
     Math.max(used + ceiling - occupied, used - dataset + MIN_DATASET_SHARE * configured),
   );
   const safe = Math.floor(Math.min(configured, Math.max(Math.min(...fitting), master.used - MAX_EVICTED_BYTES)));
-  return safe < configured && Math.abs(safe - current) < MIN_CHANGE_SHARE * configured ? current : safe;
+  const minChange = Math.min(MIN_CHANGE_SHARE * configured, MAX_EVICTED_BYTES / 2);
+  return safe < configured && Math.abs(safe - current) < minChange ? current : safe;
 }

@@ -8,7 +8,7 @@ import {
 const MIB = 2 ** 20;
 const STORE = { isCache: false };
 
-/** Each server is its used and its occupied memory. All sizes are in MiB. A cache may occupy 750, and a store 850. */
+/** Each server is its used and its occupied memory. All sizes are in MiB. A server may occupy 750. */
 test.each<[string, number[][], Partial<MemoryLimits>, number]>([
   ['a full cache with normal fragmentation keeps it', [[600, 670]], {}, 600],
   ['a cache beyond its share loses the excess', [[600, 760]], {}, 590],
@@ -23,8 +23,8 @@ test.each<[string, number[][], Partial<MemoryLimits>, number]>([
     {},
     588,
   ],
-  ['a store of the same size keeps it', [[600, 790]], STORE, 600],
-  ['a store beyond its share stops growing', [[500, 860]], STORE, 490],
+  ['a store keeps it, however fragmented', [[500, 990]], STORE, 600],
+  ['a server that has stopped evicting gets it back', [[400, 990]], { ...STORE, current: 400 }, 600],
   ['gaps that new values may still fill change nothing', [[100, 740]], {}, 600],
   ['a high maxmemory may exceed the share', [[800, 890]], { configured: 800, current: 800 }, 800],
   ['a lowered value rises with the room', [[400, 700]], { current: 400 }, 450],
