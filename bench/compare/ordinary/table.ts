@@ -81,7 +81,7 @@ export function workloadTables(trials: Trials): string {
 function worstOf(trials: Trials, workload: string, name: string) {
   const cell = trials.filter(({ part, system }) => part === workload && system === name);
   if (cell.length === 0) return undefined;
-  const max = (field: Exclude<keyof WorkloadFigures, 'errors' | 'error'>) =>
+  const max = (field: Exclude<keyof WorkloadFigures, 'errors' | 'error' | 'keys'>) =>
     Math.max(...cell.map((trial) => trial[field]));
   return {
     count: cell.length,
@@ -92,6 +92,7 @@ function worstOf(trials: Trials, workload: string, name: string) {
     restarts: max('restarts'),
     oomKills: max('oomKills'),
     masterChanges: max('masterChanges'),
+    keys: Math.min(...cell.map(({ keys }) => keys ?? Infinity)),
   };
 }
 
@@ -101,6 +102,7 @@ function cellOf(worst: ReturnType<typeof worstOf>): string {
   return [
     `${seconds(worst.readPauseMs)} / ${seconds(worst.writePauseMs)} (${worst.count})`,
     ...worst.errors.map((kind) => `\`${kind}\``),
+    ...(worst.keys < Infinity ? [`keys left: ${worst.keys.toLocaleString('en-US')}`] : []),
     ...counted('restarts', worst.restarts),
     ...counted('OOM kills', worst.oomKills),
     ...counted('new masters', worst.masterChanges),

@@ -31,6 +31,8 @@ export interface WorkloadFigures {
   readonly restarts: number;
   readonly oomKills: number;
   readonly masterChanges: number;
+  /** The number of keys that remain, if the workload counts them. */
+  readonly keys?: number;
   /** The reason why the trial did not finish. */
   readonly error?: string;
 }
@@ -78,9 +80,10 @@ export class WorkloadRunner {
       from = Date.now();
       await workload.run(traffic);
       await sleep(COOL_DOWN_MS);
+      const counted = workload.countsKeys ? { keys: Number(await traffic.send('DBSIZE')) } : {};
       await workload.finish?.(traffic);
       await untilProbeSucceeds();
-      return {};
+      return counted;
     };
     const outcome = await within(WORKLOAD_TIMEOUT_MS, steps().catch(failure));
     const { errors, ...figures } = probe.figuresSince(from);

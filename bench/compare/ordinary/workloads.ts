@@ -25,6 +25,8 @@ export interface Workload {
   readonly causesRepair?: true;
   /** Whether the workload itself restarts containers. Otherwise, the logs of a trial with a restart are kept. @default false */
   readonly restartsServers?: true;
+  /** Whether the result has the number of keys that remain. @default false */
+  readonly countsKeys?: true;
   /** The one way in which `default` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
   readonly acceptedDifference?: { readonly pattern: RegExp; readonly reason: string };
   /** Runs before the measurement, and before the probe connects. */
@@ -52,6 +54,26 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
     },
     run: (traffic) => traffic.pipe(setCommands('large', 200_000, 1000)),
     // Without eviction, the server stays full.
+    finish: (traffic) => traffic.send('FLUSHALL'),
+  },
+  'slow-growth': {
+    title: 'A full server of 256Mi with 300-byte values gets 50 MiB of 900-byte ones, at 5 MiB/s',
+    keys: { memory: '256Mi' },
+    isHeavy: true,
+    countsKeys: true,
+    async prepare(traffic) {
+      await fill(traffic, 'small', 400_000, 300);
+      await traffic.populate(400_000, "redis.call('TOUCH', 'small:' .. i * 7919 % 400000)");
+    },
+    async run(traffic) {
+      // The probe cannot start on a full server without eviction, so the last keys are added here.
+      await fill(traffic, 'last', 60_000, 300);
+      const value = 'x'.repeat(900);
+      for (let round = 0; round < 100; round++) {
+        const writes = Array.from({ length: 580 }, (_, index) => traffic.send('SET', `large:${round}:${index}`, value));
+        await Promise.all([...writes, sleep(100)]);
+      }
+    },
     finish: (traffic) => traffic.send('FLUSHALL'),
   },
   'rejected-command': {
@@ -260,8 +282,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
 };
 
-function fill(traffic: Traffic): Promise<void> {
-  return traffic.populate(100_000, "redis.call('SET', 'key:' .. i, string.rep('x', 100))");
+function fill(traffic: Traffic, prefix = 'key', count = 100_000, valueBytes = 100): Promise<void> {
+  return traffic.populate(count, `redis.call('SET', '${prefix}:' .. i, string.rep('x', ${valueBytes}))`);
 }
 
 function* setCommands(prefix: string, count: number, valueBytes: number): Generator<string> {
