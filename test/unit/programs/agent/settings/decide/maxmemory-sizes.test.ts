@@ -36,6 +36,19 @@ describe('with any memory, maxmemory', () => {
     fc.assert(property, RUNS);
   });
 
+  test('falls by at most a quarter for a small excess, even if the evictions free no page', () => {
+    const property = fc.property(anyCache, (cache) => {
+      const occupied = ceilingOf(cache) + (cache.limit - ceilingOf(cache)) / 8;
+      let current = cache.configured;
+      for (let previous = Infinity; current < previous; ) {
+        previous = current;
+        current = safeMaxmemory(reading(current, occupied), [], { ...cache, current });
+      }
+      expect(current).toBeGreaterThanOrEqual(0.75 * cache.configured);
+    });
+    fc.assert(property, RUNS);
+  });
+
   test('leaves room for data, and never exceeds its configured value', () => {
     const property = fc.property(anyCache, anyShare, anyShare, (cache, used, occupied) => {
       const current = Math.floor(cache.configured * (0.1 + 0.9 * used));

@@ -8,7 +8,7 @@ import {
 const MIB = 2 ** 20;
 const STORE = { isCache: false };
 
-/** Each server is its used and its occupied memory. All sizes are in MiB. A server may occupy 750. */
+/** Each server is its used and its occupied memory. All sizes are in MiB. A full server may occupy 750. */
 test.each<[string, number[][], Partial<MemoryLimits>, number]>([
   ['a full cache with normal fragmentation keeps it', [[600, 670]], {}, 600],
   ['a cache beyond its share loses the excess', [[600, 760]], {}, 590],
@@ -27,8 +27,9 @@ test.each<[string, number[][], Partial<MemoryLimits>, number]>([
   ['a server that has stopped evicting gets it back', [[400, 990]], { ...STORE, current: 400 }, 600],
   ['gaps that new values may still fill change nothing', [[100, 740]], {}, 600],
   ['a high maxmemory may exceed the share', [[800, 890]], { configured: 800, current: 800 }, 800],
-  ['a lowered value rises with the room', [[400, 700]], { current: 400 }, 450],
-  ['a lowered value ignores a small change', [[400, 747]], { current: 400 }, 400],
+  ['a lowered value rises with the room', [[360, 700]], { current: 360 }, 460],
+  ['a lowered value ignores a small change', [[360, 797]], { current: 360 }, 360],
+  ['an excess that evictions have not freed is not evicted forever', [[552, 760]], { current: 552 }, 552],
   ['a lowered value is restored exactly', [[598, 600]], { current: 598 }, 600],
   ['some room for data always remains', [[90, 990]], { current: 90 }, 80],
   ['a server without maxmemory gets none', [[900, 990]], { configured: 0, current: 0 }, 0],
