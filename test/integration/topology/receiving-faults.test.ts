@@ -79,9 +79,11 @@ it.skipIf(!hasOpenssl())('receives with TLS and users', { timeout: TIMEOUT_MS },
   });
   const feeder = await startFeeder(rehearsal, ['--tls-port', String(port), ...files]);
   await feeder.ask('ACL', 'SETUSER', 'replication', 'on', `>${password}`, '+@all');
-  const offset = await load(rehearsal, feeder, { ...attachOrder(feeder), port }, password);
+  expect((await sendOrder(rehearsal, attachOrder(feeder), { password })).code).toBe(401);
+  const offset = await load(rehearsal, feeder, { ...attachOrder(feeder), port }, TOPOLOGY);
   // The status 202 means that the promotion is recorded, but the Sentinels are still starting.
-  expect((await sendOrder(rehearsal, { order: 'promote', offset }, { password })).code).toBeOneOf([200, 202]);
+  const promotion = await sendOrder(rehearsal, { order: 'promote', offset }, { password: TOPOLOGY });
+  expect(promotion.code).toBeOneOf([200, 202]);
   await rehearsal.healthy();
   expect(await rehearsal.verify()).toMatchObject({ code: 0 });
 });

@@ -4,7 +4,6 @@ import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-sta
 import { isSameSignature, signOrder, signSwitchover } from '../../../contract/order-signature.js';
 import { INCARNATION_PATH, MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
-import { derivedPassword } from '../../../redis/internal-users.js';
 import { within } from '../../../redis/timer.js';
 import {
   type HttpExchange,
@@ -127,13 +126,11 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
 }
 
 /**
- * Whether the signature was made with a valid password. During a password rotation, the sender may have either the old
- * or the new one.
+ * Whether the signature was made with the topology's password. During a password rotation, the sender may have either
+ * the old or the new one.
  */
-function isSignedOrder(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
-  const passwords = [used, accepted].filter((password) => password !== undefined);
-  const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
-  return keys.some((key) => isSameSignature(signature, signOrder(body, key)));
+function isSignedOrder(body: string, signature: string, { used = '', accepted = used }: ActivePasswords): boolean {
+  return [used, accepted].some((key) => isSameSignature(signature, signOrder(body, key)));
 }
 
 export type SwitchoverEndpoint = Pick<AgentContext, 'settings' | 'passwords' | 'userPasswords'>;
