@@ -51,8 +51,8 @@ export interface HttpServerOptions {
   /** The POST handlers, by path. Any client can call them, so they must authenticate the request themselves. */
   readonly signedPost?: Readonly<Record<string, HttpHandler>>;
   /**
-   * Handles POST requests to paths that are not in `signedPost`. Only loopback clients are accepted, and their requests
-   * have no timeout.
+   * Handles POST requests to paths that are not in `signedPost`. They have no timeout, and must be both from and to a
+   * loopback address, because Istio's sidecar passes on the requests of other pods from 127.0.0.6.
    */
   readonly post?: HttpHandler;
 }
@@ -107,7 +107,8 @@ function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: Http
     return signedPost[exchange.path]?.(exchange);
   }
   if (method === 'POST' && post) {
-    if (!LOOPBACK.test(socket.remoteAddress ?? '')) return { status: 403, body: 'POST is only accepted from this pod' };
+    const isLocal = [socket.remoteAddress, socket.localAddress].every((address = '') => LOOPBACK.test(address));
+    if (!isLocal) return { status: 403, body: 'POST is only accepted from this pod' };
     socket.setTimeout(0);
     return post(exchange);
   }

@@ -43,16 +43,29 @@ test('a probe succeeds while idle connections exceed the limit', async () => {
   expect(open).toBeLessThanOrEqual(128);
 });
 
-const external = Object.values(networkInterfaces())
-  .flat()
-  .find((address) => address?.family === 'IPv4' && !address.internal)?.address;
-
-test.skipIf(!external)('POST is only accepted from a loopback address', async () => {
-  const server = await serveHttp({ port: 0, host: '127.0.0.1', get: {}, post: () => probeReply() });
+/** Returns the status of a POST from `source` to `destination`, on a server that listens on all addresses. */
+async function statusOfPost(source: string, destination: string, host?: string): Promise<number | undefined> {
+  const server = await serveHttp({ port: 0, host, get: {}, post: () => probeReply() });
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
-  const post = (localAddress?: string) =>
-    sendRequest(request({ host: '127.0.0.1', port, method: 'POST', localAddress }));
-  expect((await post()).statusCode).toBe(200);
-  expect((await post(external)).statusCode).toBe(403);
-});
+  return (await sendRequest(request({ host: destination, port, method: 'POST', localAddress: source }))).statusCode;
+}
+
+test.for([
+  ['IPv4', '127.0.0.1', '0.0.0.0'],
+  // An IPv6 socket reports IPv4 addresses as `::ffff:127.0.0.1`.
+  ['IPv4', '127.0.0.1', undefined],
+  ['IPv6', '::1', undefined],
+] as const)(
+  'a POST over %s must be from and to %s, with the bind address %s',
+  async ([family, loopback, host], { skip }) => {
+    const addresses = Object.values(networkInterfaces()).flat();
+    const pod = addresses.find((one) => one?.family === family && !one.internal && !one.scopeid)?.address;
+    if (!pod) return skip(`this machine has no ${family} address`);
+    expect(await statusOfPost(loopback, loopback, host)).toBe(200);
+    expect(await statusOfPost(pod, loopback, host)).toBe(403);
+    expect(await statusOfPost(pod, pod, host)).toBe(403);
+    // Istio's sidecar passes on the requests of other pods from 127.0.0.6.
+    expect(await statusOfPost(family === 'IPv4' ? '127.0.0.6' : loopback, pod, host)).toBe(403);
+  },
+);
