@@ -168,9 +168,15 @@ describe('the checksums of a growing file', () => {
 });
 
 describe('salvage', () => {
-  async function salvaged({ volume, dir, folder }: Awaited<ReturnType<typeof written>>, stopsAtDamage = false) {
+  const ID = '5f0c2b7e91d4a368';
+  const markWith = (value: string) => [['MULTI'], ['SET', MARK_KEY, value], ['DEL', MARK_KEY], ['EXEC']];
+
+  async function salvaged(
+    { volume, dir, folder }: Awaited<ReturnType<typeof written>>,
+    { id, stopsAtDamage = false }: { id?: string; stopsAtDamage?: boolean } = {},
+  ) {
     const { data } = await volume.inspect(VERSION, undefined);
-    const plan = await planSalvage({ format: 'append-only', path: folder }, undefined, stopsAtDamage);
+    const plan = await planSalvage({ format: 'append-only', path: folder }, id, stopsAtDamage);
     const dataDir = join(folder, '../..');
     await stageFiles(dataDir, plan.write);
     await useStagedFiles(dataDir, data, 1);
@@ -215,19 +221,45 @@ describe('salvage', () => {
   });
 
   it.each([
-    [false, 1003],
+    [false, 1002],
     [true, 1001],
   ])('with stopsAtDamage: %s, keeps %i keys of a file with a gap', async (stopsAtDamage, expected) => {
     const files = await written();
     const gapStart = statSync(files.increment).size;
-    const mark = [['MULTI'], ['SET', MARK_KEY, '3/5000'], ['DEL', MARK_KEY], ['EXEC']];
+    const mark = markWith(`3/5000/${ID}`);
     appendFileSync(
       files.increment,
-      `???${[['SET', 'lost', '1'], ['SET', 'found', '1'], ...mark, ['SET', 'kept', '1']].map(encode).join('')}`,
+      `???${[['SET', 'lost', '1'], ['SET', 'also lost', '1'], ...mark, ['SET', 'kept', '1']].map(encode).join('')}`,
     );
-    const { report, keys } = await salvaged(files, stopsAtDamage);
+    const { report, keys } = await salvaged(files, { id: ID, stopsAtDamage });
     expect(keys).toBe(expected);
     expect(report).toContain(`MISSING: the writes in bytes ${gapStart} to`);
+  });
+
+  it.each([
+    ['commands', '', ID, 1002],
+    ['a timestamp and commands', '#TS:1700000000\r\n', ID, 1002],
+    ['a mark of another data set and commands', markWith('3/4800/other').map(encode).join(''), ID, 1002],
+    ['a mark without an ID and commands', markWith('3/4800').map(encode).join(''), ID, 1002],
+    [
+      'a mark without an ID and commands, on a volume without an ID',
+      markWith('3/4800').map(encode).join(''),
+      undefined,
+      1001,
+    ],
+  ])('does not run a damaged value that ends in %s', async (_, forged, id, expected) => {
+    const files = await written();
+    const start = statSync(files.increment).size;
+    const hostile = [['ACL', 'SETUSER', 'intruder', 'on', 'nopass', '+@all'], ['FLUSHALL']].map(encode).join('');
+    // The line break that ends the value also completes its last command.
+    const value = `${'x'.repeat(100)}\r\n${forged}${hostile}`.slice(0, -2);
+    const commands = [['SET', 'upload', value], ...markWith(`3/5000/${ID}`), ['SET', 'kept', '1']];
+    appendFileSync(files.increment, commands.map(encode).join(''));
+    overwrite(files.increment, start, Buffer.alloc(64, 0xee));
+    const { report, keys } = await salvaged(files, { id });
+    expect(keys).toBe(expected);
+    expect(report).toContain(`MISSING: the writes in bytes ${start} to`);
+    expect(readFileSync(filesIn(files.dir).increment, 'latin1')).not.toContain('intruder');
   });
 
   it('keeps everything if only the manifest is damaged', async () => {

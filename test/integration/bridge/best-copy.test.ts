@@ -58,8 +58,10 @@ it('a forced promotion salvages a damaged copy that loses less than the intact o
   west.start();
   await expect.poll(async () => (await west.status()).site, SOON).toMatchObject({ keys: 1001, isSettled: true });
   const keys = Number(/elected with (\d+) keys, as announced/.exec(await promoteByForce(west))?.[1]);
-  expect(keys).toBeGreaterThanOrEqual(1968);
-  await west.rehearsal.healthy();
+  expect(keys).toBeGreaterThan(1001);
+  const master = await west.rehearsal.healthy();
+  // The salvage resumes at the active site's next mark, which precedes these keys.
+  expect(await west.rehearsal.view.redis(master, 'KEYS', 'late:*')).toHaveLength(1000);
   expect(await keysOnServers(west.rehearsal)).toEqual([keys, keys, keys]);
 });
 

@@ -132,7 +132,7 @@ async function describeFiles(
   };
 }
 
-/** Received files have no marks at which a scan could resume, but a salvage also finds the commands after a gap. */
+/** Returns the position at which received files end. It includes the damaged parts, which `unreadableBytes` counts. */
 async function receivedEnd(dataDir: string, source: DataSource) {
   if (!readReceivedNote(dataDir)) return undefined;
   const files = await checkData(source, '');
@@ -149,14 +149,20 @@ async function readFiles({ dataDir, persistent, snapshots }: AgentSettings, { st
   const id = readIncarnation(dataDir)?.id;
   const { data } = await volume.read('', undefined, id);
   const source = data.there ? await newestSource(dataDir) : volume.damagedSource();
-  return source && { data, source, plan: await planSalvage(source, id, stopsAtDamage) };
+  return source && { data, source, plan: await planSalvage(source, markIdOf(dataDir), stopsAtDamage) };
+}
+
+/** Returns the ID in the marks of a volume's files. A standby writes no marks, but receives those of the active site. */
+function markIdOf(dataDir: string): string | undefined {
+  const { id, writer } = readIncarnation(dataDir) ?? {};
+  return writer?.role === 'standby' && !writer.migration ? writer.follows : id;
 }
 
 /** Returns the readable parts of the server's data, or of a kept copy. */
 export async function readableParts(settings: AgentSettings, options: ReadOptions): Promise<SalvagePlan> {
   const { dataDir } = settings;
   if (options.copy !== undefined)
-    return planSalvage(await keptSource(dataDir, options.copy), readIncarnation(dataDir)?.id, options.stopsAtDamage);
+    return planSalvage(await keptSource(dataDir, options.copy), markIdOf(dataDir), options.stopsAtDamage);
   const files = await readFiles(settings, options);
   if (!files) throw new Error('This server has no data files.');
   return files.plan;

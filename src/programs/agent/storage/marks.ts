@@ -152,18 +152,15 @@ export class MarkScanner {
     return at;
   }
 
-  /**
-   * Scans a range that begins at a command.
-   * @param isAtMark whether that command is the `SET` of a mark, which is inside a transaction
-   */
-  async scan(path: string, { start, end }: ByteRange, isAtMark = start > 0): Promise<ScanResult> {
+  /** Scans a range that begins at the start of a file, or at the `SET` of a mark, which is inside a transaction. */
+  async scan(path: string, { start, end }: ByteRange): Promise<ScanResult> {
     this.nextMark = this.mark;
     this.nextBytes = this.bytes;
     this.end = start;
     this.commandStart = start;
     this.argumentsLeft = 0;
     this.isAfterValue = false;
-    this.isInTransaction = isAtMark;
+    this.isInTransaction = start > 0;
     this.isInvalid = false;
     const file = await disk.open(path, 'r');
     try {

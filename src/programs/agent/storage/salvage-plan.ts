@@ -8,11 +8,9 @@ import { checkData, type DataSource } from './data-files.js';
 import { replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';
 import type { CheckedIncrement } from './increments.js';
-import { BEFORE_MARK, findBytes, MarkScanner, MULTI } from './marks.js';
+import { BEFORE_MARK, MULTI } from './marks.js';
 import { FIRST_BASE, FIRST_INCREMENT } from './volume.js';
 
-/** The end of one command, and the first byte of the next. */
-const NEXT_COMMAND = Buffer.from('\r\n*');
 /** The bytes that a `SET` command takes in addition to its key and value. Copies are compared by the size of commands. */
 const SET_OVERHEAD_BYTES = 25;
 
@@ -35,8 +33,9 @@ export interface SalvagePlan extends Pick<SalvagedFile, 'report' | 'unreadableBy
 }
 
 /**
- * Finds the parts of damaged data files that a server can load.
- * @param id the ID of the data set
+ * Finds the parts of damaged data files that a server can load. After damage, they resume only at a mark with the random
+ * `id`. Any other bytes there may be a client's value, which the server would run as commands with all permissions.
+ * @param id the ID of the data set. Without an ID, a client could forge a mark, so nothing after the damage is used.
  * @param stopsAtDamage whether to drop the writes after the first damage, so that the data is as it was at one moment
  */
 export async function planSalvage(
@@ -46,7 +45,7 @@ export async function planSalvage(
 ): Promise<SalvagePlan> {
   const { base, increments, position, fault, isIdle, markedWritesEnd } = await checkData(source, '', id);
   const snapshot = await salvageBase(base);
-  const commands = await salvageIncrements(source.path, increments, stopsAtDamage);
+  const commands = salvageIncrements(source.path, increments, stopsAtDamage || id === undefined);
   const report = [
     ...(fault === undefined ? [] : [`Damage: ${fault}.`]),
     ...snapshot.report,
@@ -115,24 +114,16 @@ async function matchesChecksum(path: string, size: number): Promise<boolean> {
   }
 }
 
-async function salvageIncrements(
-  folder: string,
-  files: readonly CheckedIncrement[],
-  stopsAtDamage: boolean,
-): Promise<SalvagedFile> {
+function salvageIncrements(folder: string, files: readonly CheckedIncrement[], stopsAtDamage: boolean): SalvagedFile {
   const pieces: Piece[] = [];
   const report: string[] = [];
   let isStopped = false;
   let unreadableBytes = 0;
-  for (const file of files) {
-    const { name, size, readable, hasGap, isAltered, lostBytes, end } = file;
+  for (const { name, size, readable, hasGap, isAltered, lostBytes, end } of files) {
     const path = join(folder, name);
-    const wanted = stopsAtDamage ? readable.slice(0, 1) : await withCommandsInGaps(path, file);
+    const wanted = stopsAtDamage ? readable.slice(0, 1) : readable;
     const ranges: ByteRange[] = isStopped ? [] : wanted.filter((range) => range.start < range.end);
-    for (const range of ranges) {
-      const isAtMark = range.start > 0 && readable.includes(range);
-      pieces.push(...(isAtMark ? [BEFORE_MARK] : []), { path, ...range });
-    }
+    for (const range of ranges) pieces.push(...(range.start > 0 ? [BEFORE_MARK] : []), { path, ...range });
     const originalSize = Math.max(size, end + lostBytes);
     const gaps = [{ end: 0 }, ...ranges]
       .map((range, index) => ({ start: range.end, end: ranges[index]?.start ?? originalSize }))
@@ -147,30 +138,4 @@ async function salvageIncrements(
     isStopped ||= stopsAtDamage && gaps.length > 0;
   }
   return { pieces, report, unreadableBytes };
-}
-
-async function withCommandsInGaps(path: string, { readable, hasGap, size }: CheckedIncrement): Promise<ByteRange[]> {
-  const ranges: ByteRange[] = [];
-  for (const [index, range] of readable.entries()) {
-    const found = hasGap && (await findCommands(path, { start: range.end, end: readable[index + 1]?.start ?? size }));
-    ranges.push(range, ...(found ? [found] : []));
-  }
-  return ranges;
-}
-
-/**
- * Returns the commands between the last damage in `gap` and its end. Unlike those after a mark, they may be the rest of a
- * transaction, and a `SELECT` before them may be lost.
- */
-async function findCommands(path: string, gap: ByteRange): Promise<ByteRange | undefined> {
-  const scanner = new MarkScanner(undefined);
-  for (let from = gap.start; from < gap.end; ) {
-    const at = await findBytes(path, { start: from, end: gap.end }, NEXT_COMMAND);
-    if (at === undefined) break;
-    const start = at + NEXT_COMMAND.length - 1;
-    const { end, lastCommand, invalidAt = gap.end } = await scanner.scan(path, { start, end: gap.end }, false);
-    if (end > start && invalidAt === gap.end) return { start, end };
-    from = lastCommand;
-  }
-  return undefined;
 }
