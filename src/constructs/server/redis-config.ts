@@ -71,6 +71,8 @@ export class RedisConfig {
       ['protected-mode', 'no'],
       ['tcp-keepalive', 60],
       ['loglevel', 'notice'],
+      // A replica that rejects a command would otherwise log the end of the replication stream, with keys and values.
+      ['hide-user-data-from-log', 'yes'],
       // The number of seconds that a stopping master waits for its replicas to catch up.
       ['shutdown-timeout', 20],
       // Anything that blocks the server for 100 ms, such as a slow disk, then appears in `LATENCY LATEST`.

@@ -2,7 +2,8 @@ import { isAtLeast } from '../versions/version.js';
 import type { EngineKind } from './engine.js';
 
 interface Since {
-  readonly engine: EngineKind;
+  /** The only engine with the directive. @default - both engines have it */
+  readonly engine?: EngineKind;
   readonly version: string;
 }
 
@@ -11,6 +12,7 @@ interface Since {
  * is a directive's name, optionally followed by a value.
  */
 const SINCE: Readonly<Record<string, Since>> = {
+  'hide-user-data-from-log': { version: '7.4.0' },
   'maxmemory-policy allkeys-lrm': { engine: 'redis', version: '8.6.0' },
   'maxmemory-policy volatile-lrm': { engine: 'redis', version: '8.6.0' },
   'repl-rdb-channel': { engine: 'redis', version: '8.0.0' },
@@ -42,7 +44,7 @@ export function supportedSince(directive: string): Since | undefined {
  */
 export function supports(directive: string, engine: EngineKind, version: string): boolean {
   const since = supportedSince(directive);
-  return !since || (since.engine === engine && isAtLeast(version, since.version));
+  return !since || ((since.engine ?? engine) === engine && isAtLeast(version, since.version));
 }
 
 /**

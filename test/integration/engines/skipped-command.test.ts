@@ -10,7 +10,7 @@ import { acknowledged, switchOver } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { evaluated, untilEvaluated } from '../topology/support/status.js';
 import { writeTo } from '../topology/support/values.js';
-import { SOON } from './support.js';
+import { engineOf, SOON, searchPathOf } from './support.js';
 
 const VALKEY = PROGRAMS.some(({ name }) => name.startsWith('valkey'));
 
@@ -20,9 +20,9 @@ const PERSISTENCE: [string, RedisSentinelProps][] = [
 ];
 
 /** The first command creates a key without replicating that, so the second fails on every replica. */
-async function sendRejected({ view }: Rehearsal, master: string): Promise<void> {
-  await view.redis(master, 'BITFIELD', 'new', 'OVERFLOW', 'FAIL', 'INCRBY', 'u2', '0', '9');
-  await view.redis(master, 'RENAME', 'new', 'old');
+async function sendRejected({ view }: Rehearsal, master: string, key = 'new'): Promise<void> {
+  await view.redis(master, 'BITFIELD', key, 'OVERFLOW', 'FAIL', 'INCRBY', 'u2', '0', '9');
+  await view.redis(master, 'RENAME', key, 'old');
 }
 
 const restartsOf = (rehearsal: Rehearsal) => rehearsal.servers.map((pod) => restarts(rehearsal, pod));
@@ -65,6 +65,27 @@ it.for<[string, RedisSentinelProps]>([
     await sendRejected(rehearsal, second);
     await acknowledged(rehearsal, writer, 20);
     expect(restartsOf(rehearsal)).toEqual([0, 0, 0]);
+  },
+);
+
+it.for(PROGRAMS.filter((program) => engineOf(program).isAtLeast('7.4')))(
+  'a rejected command puts no keys or values into the logs or the status: $name',
+  async (program) => {
+    const options = { searchPath: searchPathOf(program) };
+    const { rehearsal, master } = await healthyRehearsal({ engine: engineOf(program) }, options);
+    const { addressOf, agentPort } = rehearsal.endpoints;
+    await rehearsal.view.redis(master, 'SET', 'private-key', 'private-value');
+    await sendRejected(rehearsal, master, 'private-name');
+    await untilReported(rehearsal, 'RENAME');
+    for (const pod of rehearsal.servers.filter((one) => one !== master)) {
+      // The runbook finds the error by this word.
+      await expect.poll(() => rehearsal.log(pod, 'redis'), SOON).toMatch(/CRITICAL.*no such key.*'rename'/);
+      for (const name of ['redis', 'sentinel', 'agent']) expect(rehearsal.log(pod, name)).not.toContain('private-');
+      for (const path of ['status', 'metrics']) {
+        const response = await fetch(`http://${addressOf(pod)}:${agentPort}/${path}`);
+        expect(await response.text()).not.toContain('private-');
+      }
+    }
   },
 );
 

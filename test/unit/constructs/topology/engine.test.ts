@@ -24,6 +24,16 @@ describe('engine version handling', () => {
   });
 
   test.each([
+    ['redis', '7.2.8', ''],
+    ['redis', '', ''],
+    ['redis', '7.4.0', 'hide-user-data-from-log no\n'],
+    ['valkey', '7.2.8', ''],
+    ['valkey', '8.0.0', 'hide-user-data-from-log no\n'],
+  ] as const)('%s %j gets a directive of both engines only if it supports it', (engine, version, left) => {
+    expect(withoutUnknown('hide-user-data-from-log no\n', engine, version)).toBe(left);
+  });
+
+  test.each([
     ['redis', '8.5.9', ''],
     ['redis', '8.6.0', 'maxmemory-policy allkeys-lrm\n'],
     ['valkey', '9.1.2', ''],
