@@ -30,7 +30,7 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
   const recordFile = new RecordFile(context.settings.dataDir);
   await recordFile.write(recordOf(1, 0, 2));
   await (await recordFile.prepare()).close();
-  await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.runDir).split(' ').slice(1));
+  await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.passwordsDir).split(' ').slice(1));
   agent = new Agent(context, new WaitTracker(() => context.clock.realNow()), () => {
     decisions++;
   });

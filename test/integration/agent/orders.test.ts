@@ -89,7 +89,7 @@ describe('orders to the local server', () => {
   it("poll the server's role immediately after changing it", async () => {
     const server = await startServer();
     const { actor, seen, context } = acting([server.host], 60_000);
-    await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.runDir).split(' ').slice(1));
+    await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.passwordsDir).split(' ').slice(1));
     await until(() => seen()?.info?.role === 'master', 'master');
     actor.execute({
       do: 'set-role',

@@ -26,7 +26,7 @@ async function member(engine: string, strict = true, topology = 'cache', lineage
   const [dir, config] = [join(settings.dataDir, 'redis'), join(settings.runDir, 'redis.conf')];
   mkdirSync(dir);
   const { password, userLines } = accounts.auth('server', passwords, commonAclRules(settings));
-  const auth = { password, userLines: [...userLines, newLocalUser(settings.runDir)] };
+  const auth = { password, userLines: [...userLines, newLocalUser(settings.passwordsDir)] };
   const template = redisTemplate(TEMPLATE_FACTS, 'appendonly yes\nsave ""\nrepl-diskless-sync-delay 0');
   const place = { bind: me, me, port: PORT, dir, pidFile: join(dir, 'pid') };
   writeFileSync(config, redisConf({ ...place, template, auth, busyReplyMs: 1000, login: { password: PASSWORD } }));
@@ -117,7 +117,7 @@ describe.each(['redis', 'valkey'])('on %s', (engine) => {
   test('a role change cancels a late one on an earlier connection', async () => {
     const server = await member(engine);
     const earlier = connect(PORT, server.host).on('error', () => {});
-    const password = readFileSync(join(server.context.settings.runDir, 'local-password'), 'utf8');
+    const password = readFileSync(join(server.context.settings.passwordsDir, 'local-password'), 'utf8');
     earlier.write(`AUTH agent:local ${password}\r\nREPLICAOF NO`);
     expect(String(await once(earlier, 'data'))).toBe('+OK\r\n');
     expect(await server.follow(2, freshAddress())).toBe('done');

@@ -14,7 +14,7 @@ import type { OrderResult } from '../state/observed-state.js';
 import type { Order } from '../state/orders.js';
 import type { ReplicaLogin } from './decide/replica-login.js';
 
-/** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
+/** The ACL user with which a pod's own agent changes its server's role. Only that agent has the user's password. */
 const LOCAL_USER = 'agent:local';
 const LOCAL_PERMISSIONS = '-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client';
 /**
@@ -35,9 +35,9 @@ const DROP_CLIENTS = ['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes'];
 type Command = readonly string[];
 
 /** Creates the local user's password for one server process, and returns the user's line for `redis.conf`. */
-export function newLocalUser(runDir: string): string {
+export function newLocalUser(passwordsDir: string): string {
   const password = randomBytes(24).toString('hex');
-  replaceFile(join(runDir, PASSWORD_FILE), password);
+  replaceFile(join(passwordsDir, PASSWORD_FILE), password);
   return `user ${LOCAL_USER} on #${hashOf(password)} ${LOCAL_PERMISSIONS}`;
 }
 
@@ -57,13 +57,13 @@ export class RoleChanger {
     private readonly context: AgentContext,
     private readonly currentLogin: () => ReplicaLogin,
   ) {
-    const { local, runDir } = context.settings;
+    const { local, passwordsDir } = context.settings;
     this.link = new Link({
       ...serverLink(context, local, 'role'),
       keys: {
         user: LOCAL_USER,
         get used() {
-          return readText(join(runDir, PASSWORD_FILE)) ?? 'none';
+          return readText(join(passwordsDir, PASSWORD_FILE)) ?? 'none';
         },
       },
       // The connection stays open, so that the server can be sealed even if it has reached `maxclients`.
@@ -148,9 +148,10 @@ export class RoleChanger {
   private admitReplicas(user: string): Command {
     const { used, accepted } = this.context.passwords;
     // While ACL users are being turned on, some replicas send the topology's password, and others the derived one.
-    const passwords = [used, accepted].flatMap((one) =>
-      one === undefined ? [] : [one, derivedPassword(one, 'replication')],
-    );
+    // Afterwards, `ACL LIST` must not show the hash of the topology's password, because it can sign requests to agents.
+    const own = [used, accepted].filter((one) => one !== undefined);
+    const derived = own.map((one) => derivedPassword(one, 'replication'));
+    const passwords = this.context.settings.users?.default === 'closed' ? derived : [...own, ...derived];
     const logins = passwords.length > 0 ? passwords.map((one) => `#${hashOf(one)}`) : ['nopass'];
     return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS[this.context.settings.engine]];
   }

@@ -57,7 +57,7 @@ export class Engines {
       // The server announces its host name as soon as TLS starts to be turned on. Otherwise a Sentinel that already
       // uses TLS would list it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
-      auth: { password, userLines: [...userLines, newLocalUser(settings.runDir)] },
+      auth: { password, userLines: [...userLines, newLocalUser(settings.passwordsDir)] },
       login: loginOf(settings, 'replication', passwords.used),
       tls: tlsStore?.config,
     });
