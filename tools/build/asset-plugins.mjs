@@ -144,7 +144,7 @@ function leanRedisClient() {
     name: 'lean-redis-client',
     setup(build) {
       build.onResolve({ filter: /^[.\w/]+$/ }, ({ path, importer }) =>
-        UNUSED_BY_REDIS_CLIENT.has(path) && /\/ioredis\/built\//.test(importer)
+        UNUSED_BY_REDIS_CLIENT.has(path) && importer.includes(join('/ioredis/built/'))
           ? { path, namespace: 'unused-by-redis-client' }
           : undefined,
       );

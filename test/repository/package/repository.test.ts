@@ -22,6 +22,17 @@ it.skipIf(!existsSync(join(root, '.git')))('the repository root contains only th
   expect([...tops].filter((top) => !FOLDERS.includes(top) && !FILES.includes(top))).toEqual([]);
 });
 
+it.skipIf(!existsSync(join(root, '.git')))('a checkout by Git for Windows has no carriage returns', () => {
+  const checkedOut = (file: string) =>
+    execFileSync('git', ['-c', 'core.autocrlf=true', 'cat-file', '--filters', `:${file}`], { cwd: root });
+  const files = [
+    'src/constructs/agent/scripts/launch.sh',
+    'src/constructs/access/scripts/follow.lua',
+    'charts/cache.yaml',
+  ];
+  expect(files.filter((file) => checkedOut(file).includes('\r'))).toEqual([]);
+});
+
 it('the lock file contains no registry URLs', () => {
   expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });
