@@ -21,8 +21,13 @@ PATH=$PATH:${SBIN:-/usr/sbin}
 OLDEST_REDIS=7.2
 OLDEST_VALKEY=8.0
 
+# Debian's package scripts run this file before they start a service. Tests set POLICY_RC_D to use another path.
+POLICY=${POLICY_RC_D:-/usr/sbin/policy-rc.d}
+POLICY_MARK='# A temporary file of cdk8s-redis-sentinel.'
+
 main() {
   scope=${1:-}
+  remove_leftover_policy
   if [ "$scope" = engine ]; then
     choose_engine
     return
@@ -201,19 +206,27 @@ debian_mirror() {
 # Runs a command with a temporary policy-rc.d that stops packages from starting their services. An existing policy-rc.d
 # is left unchanged.
 with_no_services() {
-  # Debian's package scripts run this file before they start a service. Tests set POLICY_RC_D to use another path.
-  policy=${POLICY_RC_D:-/usr/sbin/policy-rc.d}
-  if [ -e "$policy" ]; then
+  if [ -e "$POLICY" ]; then
     "$@"
     return
   fi
-  as_root sh -c "printf '#!/bin/sh\nexit 101\n' > $policy && chmod 755 $policy"
-  trap 'as_root rm -f "$policy"' EXIT
+  trap 'as_root rm -f "$POLICY"' EXIT
+  # dash runs no EXIT trap if a signal kills it.
+  trap 'exit 129' HUP
+  trap 'exit 130' INT
+  trap 'exit 143' TERM
+  # The policy applies only while this script runs, so it is harmless if it remains after SIGKILL.
+  as_root sh -c "printf '#!/bin/sh\n$POLICY_MARK\n[ ! -d /proc/$$ ] || exit 101\n' > $POLICY && chmod 755 $POLICY"
   status=0
   "$@" || status=$?
-  as_root rm -f "$policy"
-  trap - EXIT
+  as_root rm -f "$POLICY"
+  trap - EXIT HUP INT TERM
   return "$status"
+}
+
+# Removes the policy-rc.d of an earlier run that was killed. The policy of a run that is still active exits with 101.
+remove_leftover_policy() {
+  if grep -qsxF "$POLICY_MARK" "$POLICY" && sh "$POLICY" && can_be_root; then as_root rm -f "$POLICY"; fi
 }
 
 can_be_root() {

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { OLDEST_VERSION } from '../../../src/contract/engine/engine.js';
 
 const SCRIPT = join(import.meta.dirname, '../../../tools/prerequisites.sh');
-const TOOLS = ['sh', 'sed', 'head', 'grep', 'cat', 'env', 'chmod', 'touch'];
+const TOOLS = ['sh', 'sed', 'head', 'grep', 'cat', 'env', 'chmod', 'touch', 'rm'];
 
 let bin: string;
 
@@ -153,6 +153,31 @@ test("with `all`, installs the compiler and the headers that Spin needs for the 
   fakeInstaller('apt-get', '');
   const packages = run({}, ['all']).calls.map((call) => call.split(' ').at(-1));
   expect(packages).toEqual(expect.arrayContaining(['gcc', 'libc6-dev']));
+});
+
+describe('an interrupted installation', () => {
+  const policy = () => join(bin, 'policy');
+
+  /** Runs the script as root, with an apt-get that records the policy's exit status and then sends the signal. */
+  function interrupt(signal: string): void {
+    fake('id', 'echo 0');
+    fake('apt-get', `case "$*" in *install*) '${policy()}'; echo $? >'${bin}/status'; kill -${signal} $PPID;; esac`);
+    expect(run().status).not.toBe(0);
+    expect(readFileSync(join(bin, 'status'), 'utf8')).toBe('101\n');
+  }
+
+  test.each(['INT', 'TERM', 'HUP'])('leaves no policy-rc.d after SIG%s', (signal) => {
+    interrupt(signal);
+    expect(existsSync(policy())).toBe(false);
+  });
+
+  test('blocks no service after SIGKILL, and the next run removes its policy-rc.d', () => {
+    interrupt('KILL');
+    expect(spawnSync(policy()).status).toBe(0);
+    for (const program of ['redis-server', 'busybox']) fake(program);
+    expect(run().status).toBe(0);
+    expect(existsSync(policy())).toBe(false);
+  });
 });
 
 test('leaves an existing policy-rc.d unchanged', () => {
