@@ -2,6 +2,7 @@ import { ApiObject, type ApiObjectMetadataDefinition } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 import { clientLabels } from '../../contract/names.js';
 import type { PartProps } from '../kube/objects.js';
+import type { EnvVar } from '../kube/pod.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import type { Network } from '../network/network.js';
 import { optionsOf } from '../schema/mappings.js';
@@ -150,7 +151,7 @@ export class ClientAccess {
         target.podMetadata.addLabel(key, value);
       }
       if (options.sidecar) this.addSidecar(target, options);
-      this.bindContainer(container, options);
+      moveToFront(target, container.name, this.bindContainer(container, options));
       // This is checked at synthesis, because `allowTo()` may be called after `bind()`.
       target.node.addValidation({ validate: () => this.networkErrors(target) });
     } else {
@@ -206,29 +207,32 @@ export class ClientAccess {
     }
   }
 
-  private bindContainer(container: BindableContainer, options: BindOptions): void {
+  /** Adds the variables and mounts to a container, and returns those variables. */
+  private bindContainer(container: BindableContainer, options: BindOptions): EnvVar[] {
     const { variables, secrets } = options.sidecar
       ? sidecarEnvironment(this.facts, options)
       : clientEnvironment(this.facts, options.prefix, options.user);
-    for (const [name, value] of Object.entries(variables)) container.env.addVariable(name, { value });
-    for (const secret of secrets) this.bindSecret(container, options, secret);
-    // The URL comes last, because Kubernetes expands only references to variables that are defined earlier.
-    if (options.sidecar) container.env.addVariable(...sidecarUrl(this.facts, options));
+    const env: EnvVar[] = [
+      ...Object.entries(variables).map(([name, value]) => ({ name, value })),
+      ...secrets.flatMap((secret) => this.bindSecret(container, options, secret)),
+      // The URL comes last, because it refers to the password's variable.
+      ...(options.sidecar ? [sidecarUrl(this.facts, options)] : []),
+    ];
+    for (const { name, ...value } of env) container.env.addVariable(name, value);
     boundPrefixes.set(container, new Map(boundPrefixes.get(container)).set(options.prefix ?? 'REDIS', this));
+    return env;
   }
 
   /**
    * Mounts a password or the CA certificates. Uses the Secret that is set in `options`, or else the topology's Secret.
-   * With `passwordInEnvironment`, also puts the password in an environment variable.
+   * With `passwordInEnvironment`, returns the environment variable with the password.
    */
-  private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): void {
+  private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): EnvVar[] {
     const copy = secret.holds === 'ca' ? options.caSecret : options.secret;
     const name = nameOf(copy) ?? secret.name;
-    if (options.passwordInEnvironment && secret.holds === 'password') {
-      const valueFrom = { secretKeyRef: { name, key: secret.key } };
-      container.env.addVariable(secret.variable.replace(/_FILE$/, ''), { valueFrom });
-    }
     container.mount(secret.directory, this.volume(name, secret), { readOnly: true });
+    if (!options.passwordInEnvironment || secret.holds !== 'password') return [];
+    return [{ name: secret.variable.replace(/_FILE$/, ''), valueFrom: { secretKeyRef: { name, key: secret.key } } }];
   }
 
   private volume(name: string, { key, volume, file }: ClientSecret): PlainVolume {
@@ -277,6 +281,21 @@ function isWorkload(target: BindableContainer | BindableWorkload): target is Bin
   return 'podMetadata' in Object(target);
 }
 
+/**
+ * Puts the topology's variables before the application's, because Kubernetes expands `$(NAME)` only if `NAME` is defined
+ * earlier. A variable that the application has overwritten counts as the application's.
+ */
+function moveToFront(workload: BindableWorkload, container: string, ours: readonly EnvVar[]): void {
+  const rank = ({ name, value }: EnvVar) => {
+    const index = ours.findIndex((one) => one.name === name && one.value === value);
+    return index < 0 ? ours.length : index;
+  };
+  changeRenderedPod(ApiObject.of(workload), ({ spec: { containers = [], initContainers = [] } = {} }) => {
+    const rendered = [...containers, ...initContainers].find(({ name }) => name === container);
+    rendered?.env?.sort((one, other) => rank(one) - rank(other));
+  });
+}
+
 function containerOf(workload: BindableWorkload, name?: string): BindableContainer {
   const containers = [...workload.containers, ...(name === undefined ? [] : workload.initContainers)];
   const container = name === undefined ? containers[0] : containers.find((each) => each.name === name);
@@ -316,10 +335,11 @@ function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}) {
  * Returns the variable with the sidecar's `redis://` URL. The URL includes the credentials only with
  * `passwordInEnvironment`.
  */
-function sidecarUrl(facts: ClientFacts, options: BindOptions): [string, { value: string }] {
+function sidecarUrl(facts: ClientFacts, options: BindOptions): EnvVar {
   const { prefix = 'REDIS', passwordInEnvironment } = options;
   const user = userOf(facts, options.user);
   const hasPassword = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
   const login = hasPassword ? `${user?.name ?? ''}:$(${prefix}_PASSWORD)@` : '';
-  return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(optionsOf(options.sidecar) ?? {}).port}` }];
+  const { port } = portsOf(optionsOf(options.sidecar) ?? {});
+  return { name: `${prefix}_URL`, value: `redis://${login}127.0.0.1:${port}` };
 }

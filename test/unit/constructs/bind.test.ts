@@ -1,5 +1,5 @@
 import { App, Chart, Cron } from 'cdk8s';
-import { Container, CronJob, Deployment, Pod, Secret } from 'cdk8s-plus-27';
+import { Container, CronJob, Deployment, EnvValue, Pod, Secret } from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import { describe, expect, test } from 'vitest';
 import application from '../../../charts/application.js';
@@ -43,6 +43,38 @@ describe('bind', () => {
     expect(latest).toEqual(oldest);
     expect(latest?.metadata.labels).toMatchObject(LABEL);
     expect(latest?.initContainers?.[0].restartPolicy).toBe(sidecar ? 'Always' : undefined);
+  });
+
+  test.each([
+    { kind: 'Deployment', options: {} },
+    { kind: 'Deployment', options: { sidecar: true } },
+    { kind: 'Deployment', options: { container: 'migrate' } },
+    { kind: 'CronJob', options: {} },
+  ])("defines its variables before the application's, which can refer to them: %j", ({ kind, options }) => {
+    const { chart, cache } = setup();
+    const container = { image: IMAGE, envVariables: { URL: EnvValue.fromValue('redis://:$(REDIS_PASSWORD)@cache') } };
+    const props = {
+      containers: [container],
+      initContainers: [{ ...container, name: 'migrate' }],
+      schedule: Cron.daily(),
+    };
+    const workload = kind === 'CronJob' ? new CronJob(chart, 'shop', props) : new Deployment(chart, 'shop', props);
+    cache.bind(workload, { passwordInEnvironment: true, ...options });
+    const { spec } = manifest(chart, kind);
+    const pod = (spec.jobTemplate?.spec ?? spec).template.spec;
+    const names = Object.keys(environment(options.container ? pod.initContainers[0] : pod.containers[0]));
+    expect(names).toContain('REDIS_PASSWORD');
+    expect(names.at(-1)).toBe('URL');
+  });
+
+  test("keeps an overwritten variable after the application's variables that it refers to", () => {
+    const { chart, cache } = setup();
+    const shop = new Deployment(chart, 'shop');
+    const { env } = shop.addContainer({ image: IMAGE, envVariables: { DATABASE: EnvValue.fromValue('2') } });
+    cache.bind(shop, { sidecar: true });
+    env.addVariable('REDIS_URL', EnvValue.fromValue('redis://$(REDIS_HOST)/$(DATABASE)'));
+    const names = Object.keys(environment(manifest(chart, 'Deployment').spec.template.spec.containers[0]));
+    expect(names.slice(-2)).toEqual(['DATABASE', 'REDIS_URL']);
   });
 
   test('accepts Pods and CronJobs', () => {
