@@ -24,8 +24,11 @@ export const TOPOLOGY = 'redis-sentinel.cdk8s.io/topology';
 /** The label that the CLI puts on each Job that it creates, and on that Job's pods. The value is the Job's name. */
 export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
 
+/** The label of the server and Sentinel pods that may share a node. Its value is `preferred`. */
+export const SPREAD_LABEL = 'redis-sentinel.cdk8s.io/spread';
+
 /** The label keys that a topology's `labels` may not set. */
-export const OWN_LABELS: readonly string[] = [NAME, INSTANCE, COMPONENT, MANAGED_BY, TOPOLOGY];
+export const OWN_LABELS: readonly string[] = [NAME, INSTANCE, COMPONENT, MANAGED_BY, TOPOLOGY, SPREAD_LABEL];
 
 /** Selects the objects, pods and PVCs of all topologies. */
 export const ANY_TOPOLOGY: Labels = { [NAME]: 'redis-sentinel' };

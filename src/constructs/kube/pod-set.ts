@@ -1,13 +1,13 @@
 import type { Size } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { type Component, type Labels, selector } from '../../contract/names.js';
+import { type Component, type Labels, SPREAD_LABEL, selector } from '../../contract/names.js';
 import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
 import { KubeStatefulSet } from './k8s.js';
 import { addDisruptionBudget, addWorkload, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ClaimOptions, PersistenceOptions } from './persistence.js';
 import type { ContainerSpec, Volume } from './pod.js';
-import type { SpreadOptions } from './pod-options.js';
+import { Spread, type SpreadOptions } from './pod-options.js';
 import { podTemplate, REDIS_USER, secretMode, type TlsSecret, tlsVolume } from './pod-template.js';
 import type { NamedSecret } from './reference.js';
 import { TopologyWorkload } from './resource.js';
@@ -96,6 +96,7 @@ export class PodSet extends TopologyWorkload {
         grace: props.pod?.terminationGracePeriod?.toSeconds() ?? GRACE_SECONDS,
         containers: [props.container, ...(props.extraContainers ?? [])],
         volumes: volumes(props),
+        podLabels: props.spread.nodes === Spread.PREFERRED ? { [SPREAD_LABEL]: Spread.PREFERRED } : undefined,
         podAnnotations: storage ? undefined : EVICTABLE_DATA,
       }),
       volumeClaimTemplates: storage && [claim(storage, matchLabels)],

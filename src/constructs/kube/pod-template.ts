@@ -1,4 +1,4 @@
-import { type Component, type Labels, labels, selector } from '../../contract/names.js';
+import { type Component, type Labels, labels, SPREAD_LABEL, selector } from '../../contract/names.js';
 import { amountOf, MIB } from '../schema/quantities.js';
 import { EPHEMERAL_STORAGE } from './container.js';
 import { deepCopy } from './json.js';
@@ -94,6 +94,9 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
   const matchLabels = selector(topology, component);
   const term = { topologyKey: HOST, labelSelector: { matchLabels } };
   const isRequired = spread.nodes === Spread.REQUIRED && !spreadByRevision;
+  // Anti-affinity repels in both directions. After a change to `preferred`, the old pods would otherwise keep the new
+  // pods off their nodes, and the rolling update would wait forever.
+  const matchExpressions = [{ key: SPREAD_LABEL, operator: 'DoesNotExist' as const }];
   const spreadConstraint = (topologyKey: string, choice: Spread) => ({
     maxSkew: 1,
     topologyKey,
@@ -108,7 +111,11 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
     affinity: {
       nodeAffinity,
       podAntiAffinity: isRequired
-        ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
+        ? {
+            requiredDuringSchedulingIgnoredDuringExecution: [
+              { ...term, labelSelector: { matchLabels, matchExpressions } },
+            ],
+          }
         : { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }] },
     },
     topologySpreadConstraints: [

@@ -49,16 +49,10 @@ export interface Listener {
  * - `{ membersAs }`: the server and Sentinel pods, on the ports that they open to the given audience.
  * - `feeders`: the replication port of the mover, bridge and restore pods.
  * - `dns`: the DNS servers.
- * - `api`: the Kubernetes API server.
- * - `anything`: all destinations, for pods that connect to an external Redis or a bucket at an unknown address.
+ * - `anything`: all destinations, for pods that connect to the API server, an external Redis or a bucket, whose
+ *   addresses and ports are unknown.
  */
-export type EgressTarget =
-  | { readonly membersAs: Audience }
-  | 'feeders'
-  | 'dns'
-  | 'api'
-  | 'anything'
-  | NetworkEgressRule;
+export type EgressTarget = { readonly membersAs: Audience } | 'feeders' | 'dns' | 'anything' | NetworkEgressRule;
 
 export interface TopologyNetworkPolicyProps extends PartProps {
   readonly name: string;
@@ -92,9 +86,6 @@ const DNS: readonly NetworkPort[] = [53, 5353].flatMap((port) => [
   { protocol: 'UDP', port },
   { protocol: 'TCP', port },
 ]);
-
-/** The ports of the API server's Service and of the API server itself. */
-const API: readonly NetworkPort[] = [443, 6443].map((port) => ({ protocol: 'TCP', port }));
 
 /**
  * A NetworkPolicy for some of a topology's pods. It is computed from the ports that those pods listen on and the
@@ -169,9 +160,6 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
       };
     case 'dns':
       return { to: dnsServers(props.network.dns), ports: DNS };
-    case 'api':
-      // The API server is not a pod that a selector can match, and its address is unknown.
-      return { ports: API };
     case 'anything':
       return {};
   }

@@ -170,7 +170,8 @@ describe('the pods', () => {
   });
 
   test('never share a node, and prefer different zones', () => {
-    const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: selector };
+    const matchExpressions = [{ key: 'redis-sentinel.cdk8s.io/spread', operator: 'DoesNotExist' }];
+    const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { ...selector, matchExpressions } };
     expect(pod.affinity.podAntiAffinity).toEqual({ requiredDuringSchedulingIgnoredDuringExecution: [term] });
     expect(pod.topologySpreadConstraints).toEqual([
       {
@@ -370,12 +371,11 @@ describe('the NetworkPolicies of Jobs', () => {
     ]);
   });
 
-  test('allow the Job that generates the Secret egress to the API server only', () => {
+  test('allow the Job that generates the Secret no ingress, and egress to an API server on any port', () => {
     const { spec } = synth({ auth: Auth.generated() }).one('NetworkPolicy', 'cache-auth');
     expect(spec).toMatchObject({ policyTypes: ['Ingress', 'Egress'] });
     expect(spec).not.toHaveProperty('ingress');
-    expect(spec).toMatchObject({ egress: [{ ports: [{ port: 443 }, { port: 6443 }] }] });
-    expect(spec.egress).toHaveLength(1);
+    expect(spec.egress).toEqual([{}]);
   });
 });
 

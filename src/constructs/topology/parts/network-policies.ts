@@ -63,7 +63,7 @@ export function addCorePolicies(context: TopologyContext): TopologyNetworkPolicy
     });
   }
   if (settings.auth.source.kind === 'generated' || (hasBackupUser(settings) && !settings.backup?.passwordSecret)) {
-    addPolicy(context, 'SecretPolicy', { name: names.secret, components: ['secret'], reaches: ['api'] });
+    addPolicy(context, 'SecretPolicy', { name: names.secret, components: ['secret'], reaches: ['anything'] });
   }
   return memberPolicy;
 }
