@@ -190,7 +190,6 @@ function effectsOf(pair: TopologyPair): Comparison {
     before: new TopologyManifest(name, before),
     after: new TopologyManifest(name, after),
     operand,
-    id: topology,
   };
   const objects = isLive ? NO_OBJECTS : differences(before, after);
   if (before.length === 0 || after.length === 0) {

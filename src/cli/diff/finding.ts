@@ -44,8 +44,6 @@ export type RuleFinding = Omit<Fact, 'area' | 'field' | 'kind'> & { readonly kin
 export interface DiffSides {
   readonly before: TopologyManifest;
   readonly after: TopologyManifest;
-  /** The topology's ID, such as `prod/shop`. It is also the path of the output folder in dist/. */
-  readonly id: string;
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
 }

@@ -1,5 +1,6 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import type { Component } from '../../contract/names.js';
+import { outputFolderOf } from '../shared/charts.js';
 import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
 import { counted, roundedSize } from '../shared/phrases.js';
 import type { DiffFinding, DiffRule, DiffSides, RuleFinding } from './finding.js';
@@ -89,10 +90,10 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function persistenceChange(hasVolume: boolean, component: VolumeOwner, { after, id }: DiffSides): RuleFinding {
+function persistenceChange(hasVolume: boolean, component: VolumeOwner, { after, operand }: DiffSides): RuleFinding {
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
-  const apply = `kubectl apply -f dist/${id}`;
+  const apply = `kubectl apply -f ${outputFolderOf(after.name, operand)}`;
   if (!hasVolume) {
     return {
       kind: 'refused',

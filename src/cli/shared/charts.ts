@@ -40,10 +40,16 @@ export function idOf({ file, name }: { readonly file: string; readonly name: str
  * @param operand the command-line argument that selected the topology
  */
 export function outputFolderOf(name: string, operand: string): string {
-  if (isFolder(operand) && basename(operand) === name) return posix.join(operand, '.');
+  if (isFolder(operand) && (basename(operand) === name || isAppOutput(operand))) return posix.join(operand, '.');
+  if (isAppOutput(DIST) && !isFolder(join(DIST, name))) return DIST;
   const files = isName(operand) ? findTopologies(operand).map(({ file }) => file) : [operand];
   // Do not guess between topologies with the same name, because the user would apply the wrong manifests.
   return posix.join(DIST, files.length === 1 ? idOf({ file: files[0] as string, name }) : name);
+}
+
+/** Whether a folder directly holds manifests, as the output folder of a cdk8s app does. */
+function isAppOutput(folder: string): boolean {
+  return namesIn(folder).some((name) => name.endsWith('.k8s.yaml'));
 }
 
 /** Returns a folder's path relative to charts/, or undefined if the folder is outside charts/. */
@@ -151,6 +157,9 @@ export function fileOfTopology(name: string): string {
   const found = findFile(name);
   if (found) return found;
   const names = topologiesInCharts().map(idOf);
+  if (names.length === 0 && existsSync('cdk8s.yaml')) {
+    throw new UsageError(`This folder is a cdk8s app. Run 'cdk8s synth', then pass ${DIST}/ instead of '${name}'.`);
+  }
   const hint = names.length > 0 ? ` or one of: ${names.join(', ')}` : `, because there are no topologies in ${CHARTS}/`;
   throw new UsageError(`Unknown topology '${name}'. Pass a file${hint}.`);
 }

@@ -16,6 +16,13 @@ export function isReady({ status }: Pod): boolean {
   return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 }
 
+/** Whether a pod has never been ready, and its main container is not ready either. Deleting it affects no client. */
+export function hasNeverStarted({ spec, status }: Pod): boolean {
+  const changedAt = (type: string) => status?.conditions?.find((one) => one.type === type)?.lastTransitionTime ?? '';
+  const isServing = status?.containerStatuses?.some(({ name, ready }) => ready && name === spec.containers[0]?.name);
+  return !isServing && changedAt('Ready') <= changedAt('Initialized');
+}
+
 /** Returns the pod's problem, or undefined if it has none. If there are several, returns the root cause. */
 export function podProblem({ metadata, status }: Pod, ready: boolean): PodProblem | undefined {
   if (metadata.deletionTimestamp) return { kind: 'stopping' };
@@ -76,9 +83,14 @@ export function describePodProblem(
  */
 const SCHEDULING: readonly (readonly [RegExp, string])[] = [
   [
-    /unbound .*PersistentVolumeClaim|persistentvolumeclaim|volume node affinity|persistent volumes/i,
+    /unbound .*PersistentVolumeClaim/,
+    'Set `persistence.storageClass` to an existing StorageClass (kubectl get storageclass). If the class exists, run kubectl describe pvc to see why it creates no volume.',
+  ],
+  [
+    /persistentvolumeclaim|volume node affinity|persistent volumes/i,
     'Check the PVC and its StorageClass: kubectl describe pvc',
   ],
+  [/Insufficient cpu/, 'Add a node with enough capacity, or lower the CPU requests in `resources`.'],
   [/Insufficient|Too many pods/, 'Add a node with enough capacity, or lower `memory` or `resources` in the topology.'],
   // Newer schedulers do not name taints, so their message does not show whether a node is out of service.
   [
@@ -98,6 +110,9 @@ const SCHEDULING: readonly (readonly [RegExp, string])[] = [
 
 /** The advice for a container that cannot start. Each pattern matches a reason such as `ImagePullBackOff`. */
 const WAITING: readonly (readonly [RegExp, (pod: string, container: string) => string])[] = [
-  [/^(ErrImage|ImagePull|InvalidImage)/, () => "Correct the topology's image, `registry` or `pod.imagePullSecrets`."],
+  [
+    /^(ErrImage|ImagePull|InvalidImage)/,
+    () => "Correct the topology's `engine`, `images`, `registry` or `pod.imagePullSecrets`.",
+  ],
   [/^CrashLoop/, (pod, container) => `kubectl logs ${pod} -c ${container} --previous`],
 ];

@@ -42,7 +42,7 @@ import {
   switchedServiceFindings,
 } from './routing-findings.js';
 import { incarnationOf, isReceiving, receivingFindings, siteFindings, siteOf, transferFindings } from './transfer.js';
-import { stageFindings, updateFindings } from './update-findings.js';
+import { stageFindings, updateFindings, withRollout } from './update-findings.js';
 
 /** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {
@@ -138,7 +138,11 @@ export function evaluate(observation: Observation): Evaluation {
     sentinels: isReceiving(incarnation) ? [] : sentinels,
     waiting,
     passwords,
-    findings: withTarget([...findings, ...leftovers], { name: topology, kubectl: target, outputFolder }),
+    findings: withTarget([...withRollout(topology, findings, objects), ...leftovers], {
+      name: topology,
+      kubectl: target,
+      outputFolder,
+    }),
   };
 }
 

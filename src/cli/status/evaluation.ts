@@ -186,7 +186,7 @@ export function withTarget(
     fix: finding.fix
       .replace(/\bkubectl /g, () => `kubectl ${options}`)
       .replace(new RegExp(`\\bcdkrs (diagnose|resize) ${name}\\b`), (command) => `${command} ${options}`.trim())
-      .replace(`-f dist/${name}/`, () => `-f ${shellQuote(`${outputFolder}/`)}`),
+      .replaceAll(`-f dist/${name}/`, () => `-f ${shellQuote(`${outputFolder}/`)}`),
   }));
 }
 

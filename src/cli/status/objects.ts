@@ -7,6 +7,7 @@ import {
   parseInventory,
   referenceOf,
 } from '../../contract/inventory.js';
+import { parseLog } from '../../contract/log.js';
 import { COMPONENT, type Names, objectNames, RUN_LABEL, TOPOLOGY } from '../../contract/names.js';
 import { groupBy } from '../shared/collections.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
@@ -16,13 +17,14 @@ import {
   isServerSet,
   type KubeObject,
   kubectlName,
+  newestFirst,
   type Pod,
   type Reference,
   referencesOf,
   templateOf,
   type Workload,
 } from '../shared/kubernetes.js';
-import { isReady } from '../shared/pod-problem.js';
+import { describePodProblem, isReady, podProblem } from '../shared/pod-problem.js';
 import { summaryIn } from '../shared/target.js';
 import { componentSubject, type Finding, LONGER_TIMEOUT, MISSING_WORKLOAD, NO_SERVERS } from './evaluation.js';
 
@@ -260,7 +262,7 @@ function referenceProblem(topology: string, reference: Reference, seen: Observed
   };
 }
 
-function secretFix(topology: string, { name, keys }: Reference, { inventory }: ObservedObjects) {
+function secretFix(topology: string, { name, keys }: Reference, { inventory, pods }: ObservedObjects) {
   const has = (kind: string) => inventory.some((entry) => entry.kind === kind && entry.name === name);
   const issuer = ['ExternalSecret', 'Certificate'].find(has);
   if (issuer) {
@@ -269,13 +271,27 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
       isTransient: true,
     };
   }
-  // The Job that generates a Secret has a Role of the same name.
-  if (has('Role')) {
-    const deleteJob = `kubectl delete job -l ${TOPOLOGY}=${topology},${COMPONENT}=secret`;
-    return { fix: `Generate a new password: ${deleteJob} && kubectl apply -f dist/${topology}/`, isTransient: true };
+  const create = (option: (key: string) => string) =>
+    `kubectl create secret generic ${name} ${(keys.length > 0 ? keys : ['KEY']).map(option).join(' ')}`;
+  // The Job that generates a Secret has a Role and a ServiceAccount of the same name.
+  if (!has('Role')) return { fix: create((key) => `--from-file=${key}=FILE`) };
+  const rerun = `kubectl delete job -l ${TOPOLOGY}=${topology},${COMPONENT}=secret && kubectl apply -f dist/${topology}/`;
+  for (const pod of newestFirst(pods.filter(({ spec }) => spec.serviceAccountName === name))) {
+    const problem = podProblem(pod, true);
+    if (problem && problem.kind !== 'stopping') {
+      const { message, fix } = describePodProblem(pod.metadata.name, problem);
+      return { message: `Secret ${name} is missing, because the pod of its Job ${message}.`, fix, isTransient: true };
+    }
+    const exit = pod.status?.containerStatuses?.find(({ name }) => name === 'create-secret')?.state?.terminated;
+    if (exit?.exitCode === 0) break;
+    if (!exit) continue;
+    return {
+      message: `Secret ${name} is missing, because its Job failed: ${parseLog(exit.message ?? '').at(-1)?.message ?? exit.reason}.`,
+      fix: `Allow the Job to reach the API server and to create Secrets, and run it again:\n${rerun}\nOr create the Secret yourself:\n${create((key) => `--from-literal=${key}="$(openssl rand -hex 32)"`)}`,
+      isTransient: true,
+    };
   }
-  const files = (keys.length > 0 ? keys : ['KEY']).map((key) => `--from-file=${key}=FILE`);
-  return { fix: `kubectl create secret generic ${name} ${files.join(' ')}` };
+  return { fix: `Generate a new password: ${rerun}`, isTransient: true };
 }
 
 /**

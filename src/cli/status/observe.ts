@@ -34,6 +34,7 @@ const SLOW_CLUSTER_FACTOR = 5;
 /** The longest request timeout that `status` uses if `--timeout` is not given. */
 const SLOW_TIMEOUT_MS = 30_000;
 const CONCURRENT_EXECS = 8;
+const NO_REPLY = 'no reply in';
 
 /**
  * The command that runs the agent's program through `kubectl exec`. The flags minimize V8's memory, because the process
@@ -51,12 +52,15 @@ export async function observe(target: Target, { signal, timeout }: RunOptions): 
   const began = performance.now();
   const listed = await kubectl.listTopology('pods,statefulsets', name, { signal, timeout });
   const adapted = Math.ceil((SLOW_CLUSTER_FACTOR * (performance.now() - began)) / 1000) * 1000;
-  const options = { signal, timeout: timeout ?? Math.min(Math.max(adapted, MIN_TIMEOUT_MS), SLOW_TIMEOUT_MS) };
+  let options = { signal, timeout: timeout ?? Math.min(Math.max(adapted, MIN_TIMEOUT_MS), SLOW_TIMEOUT_MS) };
   const { sets, pods: members, allPods } = membersOf(listed);
-  const [objects, pods] = await Promise.all([
-    observeObjects(name, listed, kubectl, options),
-    queryAgents(members, kubectl, options),
-  ]);
+  const read = () =>
+    Promise.all([observeObjects(name, listed, kubectl, options), queryAgents(members, kubectl, options)]);
+  let [objects, pods] = await read();
+  if (timeout === undefined && options.timeout < SLOW_TIMEOUT_MS && isOverloaded(pods)) {
+    options = { signal, timeout: SLOW_TIMEOUT_MS };
+    [objects, pods] = await read();
+  }
   if (objects.found.length === 0 && pods.length === 0) throw noSuchTopology(name);
   const [connections, kubernetes, transfer, bridge, revertedServices, backups, leftovers, refusals, blockedClients] =
     await Promise.all([
@@ -89,6 +93,14 @@ export async function observe(target: Target, { signal, timeout }: RunOptions): 
     images: allPods.flatMap(({ spec }) => containersOf(spec)).flatMap(({ image }) => image ?? []),
     day: today(),
   };
+}
+
+/** Whether agents have timed out, and the loss of one node cannot explain that. */
+function isOverloaded(pods: readonly ObservedPod[]): boolean {
+  const lateNodes = new Set(pods.filter(({ silence }) => silence?.startsWith(NO_REPLY)).map(({ node }) => node));
+  const replied = pods.filter(({ agent }) => agent);
+  if (lateNodes.size !== 1) return lateNodes.size > 1;
+  return replied.length === 0 || replied.some(({ node }) => lateNodes.has(node));
 }
 
 /** Lists a topology's StatefulSets and pods, and reads the status of the agent in each server and Sentinel pod. */
@@ -170,7 +182,7 @@ async function runAgent<T>(
 ): Promise<PodReply<T>> {
   const command = ['exec', pod, '-c', 'agent', '--', ...AGENT, ...words];
   const { code, stdout, stderr, timedOut } = await kubectl.attempt(command, options);
-  if (timedOut) return { error: `no reply in ${options.timeout / 1000} s` };
+  if (timedOut) return { error: `${NO_REPLY} ${options.timeout / 1000} s` };
   // The message of an admission webhook can have several lines.
   if (code !== 0 && isExecDenied(stderr)) return { error: stderr };
   if (code !== 0) return { error: stderr.trim().split('\n').at(-1) || `exec exited with status ${code}` };

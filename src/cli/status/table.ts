@@ -28,7 +28,7 @@ export function findingLines({ kind, message, fix, runbook }: Finding, evidence:
     '',
     `${colored(kind === 'error' ? 'red' : 'yellow', kind)}  ${message}`,
     ...evidence.map((line) => `  ${line}`),
-    `  to fix: ${fix}`,
+    `  to fix: ${fix.replaceAll('\n', '\n    ')}`,
     ...(runbook === undefined ? [] : [`  see ${runbook}`]),
   ];
 }

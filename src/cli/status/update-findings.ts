@@ -1,4 +1,5 @@
 import { CERTIFICATE_IN_USE } from '../../contract/agent-status.js';
+import { INSTANCE } from '../../contract/names.js';
 import {
   agentVariableOf,
   isRolledOut,
@@ -7,7 +8,7 @@ import {
   type Pod,
   type Workload,
 } from '../shared/kubernetes.js';
-import { isReady, podProblem } from '../shared/pod-problem.js';
+import { hasNeverStarted, isReady, podProblem } from '../shared/pod-problem.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature, TLS_STAGES } from '../shared/stages.js';
 import type { Finding } from './evaluation.js';
 import type { ObservedObjects } from './objects.js';
@@ -24,7 +25,7 @@ export const DEGRADED_UPDATE_GUIDE = 'docs/day-2.md#update-while-a-server-is-dow
 export function updateRisk(objects: readonly KubeObject[]): string | undefined {
   const set = objects.find(isServerSet) as Workload | undefined;
   if (!set) return undefined;
-  const names = Array.from({ length: set.spec.replicas ?? 1 }, (_, i) => `${set.metadata.name}-${i}`);
+  const names = podNamesOf(set);
   const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[];
   const ready = names.filter((name) => pods.some((pod) => pod.metadata.name === name && isReady(pod)));
   const next = ready.at(-1) ?? '';
@@ -41,6 +42,36 @@ export function* updateFindings({ found, pods }: ObservedObjects): Generator<Fin
   if (!risk) return;
   const fix = `Repair the topology before you apply a change that replaces pods. See ${DEGRADED_UPDATE_GUIDE}`;
   yield { kind: 'warning', message: `${risk}.`, fix };
+}
+
+/**
+ * Adds the commands that roll out a change to the first error whose fix names a key of the topology, in backticks.
+ *
+ * A rolling update replaces the last pod, and waits until it is ready. It therefore never reaches the other pods that
+ * cannot start, and Kubernetes recreates them with their old template if they are deleted. A new StatefulSet has only
+ * the new template, and adopts the running pods and all volumes.
+ */
+export function withRollout(topology: string, findings: readonly Finding[], objects?: ObservedObjects): Finding[] {
+  const cause = findings.find(({ kind, fix }) => kind === 'error' && fix.includes('`'));
+  const sets = (objects?.found.filter(({ kind }) => kind === 'StatefulSet') ?? []) as Workload[];
+  const podOf = (name: string) => objects?.pods.find(({ metadata }) => metadata.name === name);
+  const isBlocked = (pod?: Pod) => pod === undefined || (!isReady(pod) && hasNeverStarted(pod));
+  const stuck = sets.filter((set) => podNamesOf(set).slice(0, -1).map(podOf).some(isBlocked));
+  if (!cause || stuck.length === 0) return [...findings];
+  const pods = stuck.flatMap(podNamesOf).filter((name) => podOf(name) && isBlocked(podOf(name)));
+  const unbound = `kubectl get pvc -l ${INSTANCE}=${topology} -o jsonpath='{.items[?(@.status.phase=="Pending")].metadata.name}'`;
+  const commands = [
+    `kubectl delete statefulset ${stuck.map(({ metadata }) => metadata.name).join(' ')} --cascade=orphan`,
+    ...(pods.length > 0 ? [`kubectl delete pod ${pods.join(' ')} --ignore-not-found`] : []),
+    ...(cause.fix.includes('`persistence.storageClass`') ? [`${unbound} | xargs -r kubectl delete pvc`] : []),
+    `kubectl apply -f dist/${topology}/`,
+  ];
+  const fix = `${cause.fix}\nIf you change the topology, synthesize it, and replace the pods that have not started. Data is kept:\n${commands.join(' &&\n')}`;
+  return findings.map((finding) => (finding === cause ? { ...finding, fix } : finding));
+}
+
+function podNamesOf({ metadata, spec }: Workload): string[] {
+  return Array.from({ length: spec.replicas ?? 1 }, (_, ordinal) => `${metadata.name}-${ordinal}`);
 }
 
 /** Reports the stage of turning ACL users or TLS on or off, whether that stage is complete, and the next commit. */

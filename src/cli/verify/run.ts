@@ -26,6 +26,7 @@ import { membersOf } from '../status/observe.js';
 import { podFindings } from '../status/pod-findings.js';
 import { deploymentFindings, serviceFindings } from '../status/routing-findings.js';
 import { VERDICT_COLORS } from '../status/table.js';
+import { withRollout } from '../status/update-findings.js';
 
 export interface VerifyOptions {
   readonly signal: AbortSignal;
@@ -78,7 +79,8 @@ async function verifyInCluster(target: Target, options: VerifyOptions): Promise<
   const timeout = options.timeout ?? readyTimeoutOf(job);
   const startedAt = new Date();
   const failed = await checkObjects(target, [job, ...needs], { ...options, timeout });
-  for (const { found, fix } of failed) options.line(checkLine('FAIL', 'objects', `${found}\n      to fix: ${fix}`));
+  for (const { found, fix } of failed)
+    options.line(checkLine('FAIL', 'objects', `${found}\nto fix: ${fix}`.replaceAll('\n', '\n      ')));
   if (failed.length > 0) return { report: reportOf(target.name, startedAt, failed) };
   const run = anotherRun(options.timeout === undefined ? job : withReadyTimeout(job, timeout), target.name);
   const missing = await missingOf(needs, kubectl, options.signal);
@@ -126,7 +128,8 @@ async function lastVerification(topology: string, kubectl: Kubectl): Promise<Ver
   if (job) return { job, needs: [] };
   throw new Error(
     `There is no verification Job of '${topology}' in this namespace to run again. ` +
-      "Pass the topology's file instead, or choose another namespace with --namespace.",
+      "Set 'verification: true' in the topology and apply it, or choose another namespace with --namespace. " +
+      'A topology in YAML also works without that, if you pass its file.',
   );
 }
 
@@ -173,13 +176,14 @@ async function findProblems({ name: topology, kubectl }: Target, planned: readon
   const listed = await kubectl.listTopology('pods,statefulsets', topology, { signal });
   const objects = await observeObjects(topology, listed, kubectl, { signal }, planned);
   const { pods, sets } = membersOf(listed);
-  return rootCauses([
+  const findings = rootCauses([
     ...objectFindings(topology, objects),
     ...podFindings(pods, sets),
     // Skip the findings that may be due to a missing master, because the Job checks the master itself.
     ...[...deploymentFindings(objects)].filter(({ about }) => !about?.includes(NO_MASTER)),
     ...serviceFindings(topology, objects),
   ]);
+  return withRollout(topology, findings, objects);
 }
 
 /** A verification Job and the objects that it depends on. */

@@ -146,6 +146,18 @@ describe('status', () => {
     expect(performance.now() - begin).toBeLessThan(20_000);
   });
 
+  test.each([
+    { late: [0, 1, 2], nodes: ['a', 'b', 'c'], status: 0 },
+    { late: [0, 1, 2], nodes: ['a', 'a', 'a'], status: 0 },
+    { late: [1], nodes: ['a', 'a', 'a'], status: 0 },
+    { late: [1], nodes: ['a', 'b', 'c'], status: 2 },
+  ])('waits longer for slow agents, unless a lost node explains them: %j', { tags: 'slow' }, async (one) => {
+    const answers = cluster(observed({ pods: one.nodes.map((node) => ({ node })) }));
+    const slow = one.late.map((i) => `exec cache-${i} `).map((key) => [key, [{ hang: true }, answers[key]]]);
+    const { status } = await new FakeKubectl({ ...answers, ...Object.fromEntries(slow) }).run('status', 'cache');
+    expect(status).toBe(one.status);
+  });
+
   test('--watch prints only changes, until Ctrl-C', async () => {
     const standIn = new FakeKubectl(cluster());
     const { child, ended, printed } = standIn.start('status', 'cache', '--watch');
@@ -315,7 +327,7 @@ describe('verify', () => {
       'cache',
     );
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^error: There is no verification Job of 'cache' .* Pass the topology's file instead/);
+    expect(stderr).toMatch(/^error: There is no verification Job of 'cache' .* Set 'verification: true'/);
   });
 
   test('reports unknown health if the Job finishes without a report', async () => {

@@ -31,7 +31,7 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
     }),
     false,
     'cannot start its container agent: ImagePullBackOff',
-    /^Correct the topology's image/,
+    /^Correct the topology's `engine`, `images`/,
   ],
   [
     'a crash-looping container, regardless of its message',

@@ -1,0 +1,41 @@
+import { describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { objectsOf } from './diff/topologies.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
+import { json } from './support/observed-cluster.js';
+
+const manifestOf = (text: string) =>
+  objectsOf(text)
+    .map((object) => stringify(object))
+    .join('---\n');
+
+/** The files of a cdk8s app, which writes one file for each chart and has no topology file. */
+const APP = { 'cdk8s.yaml': 'language: typescript\n', 'dist/shop.k8s.yaml': manifestOf('') };
+
+describe('in a cdk8s app', () => {
+  test.each(['resize cache --dry-run', 'diff cache --cluster', 'client cache'])(
+    '%s asks for dist/',
+    async (command) => {
+      const { stderr } = await new FakeKubectl({}, APP).run(...command.split(' '));
+      expect(stderr).toContain("Run 'cdk8s synth', then pass dist/ instead of 'cache'.");
+    },
+  );
+
+  test.each(['cache', 'dist/'])('verify %s names the prop that creates the Job', async (operand) => {
+    const { stderr } = await new FakeKubectl({ 'get jobs': { out: json({ items: [] }) } }, APP).run('verify', operand);
+    expect(stderr).toContain("Set 'verification: true'");
+  });
+
+  test.each(['cache', 'dist', 'dist/shop.k8s.yaml'])('status %s advises applying dist/', async (operand) => {
+    const service = { kind: 'Service', metadata: { name: 'cache-headless' } };
+    const answers = { 'get --ignore-not-found': { out: json(service) }, 'get ': { out: json({ items: [] }) } };
+    const { stdout } = await new FakeKubectl(answers, APP).run('status', operand);
+    expect(stdout).toContain('kubectl apply -f dist/\n');
+  });
+
+  test('diff advises applying dist/', async () => {
+    const files = { ...APP, 'before.yaml': manifestOf('persistence: none') };
+    const { stdout } = await new FakeKubectl({}, files).run('diff', 'before.yaml', 'dist');
+    expect(stdout).toContain('kubectl apply -f dist\n');
+  });
+});

@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { isServerSet, matches, type Pod, type Workload } from '../../../src/cli/shared/kubernetes.js';
+import { objectFindings } from '../../../src/cli/status/objects.js';
+import { withRollout } from '../../../src/cli/status/update-findings.js';
+import { objectsOf } from './diff/topologies.js';
+
+const [EARLY, LATE] = ['2027-01-01T10:00:00Z', '2027-01-01T11:00:00Z'];
+
+function statusOf(ready: string, since: string, isServerReady: boolean) {
+  const conditions = [
+    { type: 'Initialized', status: 'True', lastTransitionTime: EARLY },
+    { type: 'Ready', status: ready, lastTransitionTime: since },
+  ];
+  return { conditions, containerStatuses: [{ name: 'redis', ready: isServerReady }] };
+}
+
+const STATES = {
+  unscheduled: { conditions: [{ type: 'PodScheduled', status: 'False' }] },
+  'never ready': statusOf('False', EARLY, false),
+  ready: statusOf('True', LATE, true),
+  'no longer ready': statusOf('False', LATE, false),
+  'serving without its exporter': statusOf('False', EARLY, true),
+  missing: undefined,
+};
+type State = keyof typeof STATES;
+
+/** Returns the commands that follow a fix, while the pods are in these states. */
+function commandsFor(states: readonly State[], fix = 'Lower `memory`.'): string[] {
+  const pods = states.flatMap((state, i) => {
+    const pod = { metadata: { name: `cache-${i}` }, spec: { containers: [{ name: 'redis' }] }, status: STATES[state] };
+    return state === 'missing' ? [] : [pod as Pod];
+  });
+  const objects = { inventory: [], unreadable: {}, found: objectsOf(''), pods };
+  const [finding] = withRollout('cache', [{ kind: 'error', message: '', fix }], objects);
+  return finding?.fix.split('\n').slice(2) ?? [];
+}
+
+describe('the advice to change a topology', () => {
+  test.each<[State[], string?]>([
+    [['never ready', 'unscheduled', 'unscheduled'], 'cache-0 cache-1 cache-2'],
+    [['never ready', 'missing', 'missing'], 'cache-0'],
+    [['ready', 'unscheduled', 'no longer ready'], 'cache-1'],
+    [['unscheduled', 'serving without its exporter', 'ready'], 'cache-0'],
+    [['missing', 'missing', 'missing']],
+  ])('deletes only the pods that have never served: %j', (states, deleted) => {
+    expect(commandsFor(states)).toEqual([
+      'kubectl delete statefulset cache --cascade=orphan &&',
+      ...(deleted ? [`kubectl delete pod ${deleted} --ignore-not-found &&`] : []),
+      'kubectl apply -f dist/cache/',
+    ]);
+  });
+
+  test.each<[State[]]>([[['ready', 'ready', 'unscheduled']], [['no longer ready', 'ready', 'ready']]])(
+    'deletes nothing if a rolling update is enough: %j',
+    (states) => expect(commandsFor(states)).toEqual([]),
+  );
+
+  test('is not added to a fix that needs no change', () => {
+    expect(commandsFor(['unscheduled', 'unscheduled', 'unscheduled'], 'Uncordon a node.')).toEqual([]);
+  });
+});
+
+test.each([
+  ['required', true],
+  ['preferred', false],
+  ['{ nodes: preferred, zones: required }', false],
+])('a pod with the default spread repels a pod with the spread %s: %s', (spread, isRepelled) => {
+  const templateOf = (text: string) => (objectsOf(text).find(isServerSet) as Workload).spec.template;
+  const [term] = templateOf('').spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  expect(matches(term?.labelSelector, templateOf(`spread: ${spread}`).metadata?.labels)).toBe(isRepelled);
+});
+
+describe('a generated Secret that is missing', () => {
+  const found = objectsOf('auth: { generated: {} }');
+  const exited = (exitCode: number, message?: string) => ({
+    containerStatuses: [{ name: 'create-secret', state: { terminated: { exitCode, message, reason: 'OOMKilled' } } }],
+  });
+  const FAILED = exited(1, '{"event":"failed","message":"the request timed out"}\n');
+  const NO_IMAGE = { containerStatuses: [{ name: 'create-secret', state: { waiting: { reason: 'ErrImagePull' } } }] };
+
+  test.each([
+    ['failed', [FAILED], /its Job failed: the request timed out\.$/, /create secret generic cache-auth/],
+    ['failed, and runs again', [FAILED, {}], /its Job failed/, /run it again/],
+    ['was killed', [exited(137)], /its Job failed: OOMKilled/, /run it again/],
+    ['has no image', [NO_IMAGE], /the pod of its Job cannot start.*ErrImagePull/, /`images`/],
+    ['succeeded after a failure', [FAILED, exited(0)], /is missing\.$/, /^Generate a new password/],
+  ])('is explained by a Job that %s', (_, statuses, message, fix) => {
+    const pods = statuses.map((status, i) => {
+      const metadata = { name: `cache-auth-${i}`, creationTimestamp: String(i) };
+      return { metadata, spec: { serviceAccountName: 'cache-auth' }, status } as Pod;
+    });
+    const inventory = [{ kind: 'Role', name: 'cache-auth' }];
+    expect(objectFindings('cache', { inventory, found, unreadable: {}, pods })).toMatchObject([
+      { message: expect.stringMatching(message), fix: expect.stringMatching(fix) },
+    ]);
+  });
+});
