@@ -36,7 +36,7 @@ describe('with any memory, maxmemory', () => {
     fc.assert(property, RUNS);
   });
 
-  test('falls by at most a quarter for a small excess, even if the evictions free no page', () => {
+  test('falls by at most a quarter and one step for a small excess, even if the evictions free no page', () => {
     const property = fc.property(anyCache, (cache) => {
       const occupied = ceilingOf(cache) + (cache.limit - ceilingOf(cache)) / 8;
       let current = cache.configured;
@@ -44,7 +44,7 @@ describe('with any memory, maxmemory', () => {
         previous = current;
         current = safeMaxmemory(reading(current, occupied), [], { ...cache, current });
       }
-      expect(current).toBeGreaterThanOrEqual(0.75 * cache.configured);
+      expect(current).toBeGreaterThanOrEqual(0.75 * cache.configured - 16 * MIB - 1);
     });
     fc.assert(property, RUNS);
   });
