@@ -67,6 +67,7 @@ main() {
   # The Python and PHP clients that the documentation's examples use.
   want_package redis-py python3-redis python_has redis
   want_package Celery python3-celery python_has celery
+  want_package RQ python3-rq python_has rq
   want php php-cli php
   want_package predis php-predis php_has Predis/Autoloader.php
 }

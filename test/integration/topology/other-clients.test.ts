@@ -7,7 +7,7 @@ import { Auth, type RedisSentinelProps, SentinelAuth, Tls } from '../../../src/i
 import type { Counting } from '../../e2e/clients/counting.js';
 import { GoRedis } from '../../e2e/clients/programs/go.js';
 import { hasPredis, inPhp } from '../../e2e/clients/programs/php.js';
-import { CELERY, inCelery, inPlainCelery, inPython, PYTHON } from '../../e2e/clients/programs/python.js';
+import { CELERY, inCelery, inPlainCelery, inPython, inRq, PYTHON, RQ } from '../../e2e/clients/programs/python.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { Application } from './support/application.js';
 import { SENDS_NOTHING, sendsNothing } from './support/impostor.js';
@@ -78,6 +78,20 @@ describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery
     `with the options for TLS ${SENDS_NOTHING}`,
     async () => sendsNothing(inCelery(true)),
     120_000,
+  );
+});
+
+describe.skipIf(RQ === undefined || !hasHaproxy)('the snippet of docs/clients.md for RQ', () => {
+  it.each(['SIGSTOP', 'SIGKILL'] as const)(
+    'runs jobs through a sidecar proxy after the master gets %s',
+    async (signal) => {
+      const { rehearsal, master } = await healthyRehearsal();
+      const sidecar = await RehearsedSidecar.of({}, rehearsal);
+      sidecar.start();
+      const rq = { ...inRq(), environment: { REDIS_HOST: sidecar.address, REDIS_PORT: '6379' } };
+      await Application.of(rehearsal, rq).resumes(rehearsal, master, signal);
+    },
+    180_000,
   );
 });
 

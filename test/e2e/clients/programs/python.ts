@@ -6,6 +6,7 @@ const pythonWith = (module: string) =>
   ['python3', '/usr/bin/python3'].find((python) => spawnSync(python, ['-c', `import ${module}`]).status === 0);
 export const PYTHON = pythonWith('redis.sentinel');
 export const CELERY = pythonWith('celery, redis.sentinel');
+export const RQ = pythonWith('rq');
 
 const count = (attempt: string) => `
 import time
@@ -20,6 +21,17 @@ while True:
 `;
 
 const COUNTING = count('cache.set("count", n); print("ok", n, flush=True)');
+
+/** Returns code that runs a Python module with its arguments, and restarts it when it exits, as Kubernetes does. */
+const restarting = (command: string) => `
+import ctypes, subprocess, sys, threading
+def work():
+    while True:
+        subprocess.run(
+            [sys.executable, "-m", *"${command}".split()],
+            preexec_fn=lambda: ctypes.CDLL(None).prctl(1, 9),  # The worker is killed when this program exits.
+        )
+threading.Thread(target=work, daemon=True).start()`;
 
 /** Returns an entry point that imports the modules, and waits for stdin before it runs the snippet. */
 const mainOf = (modules: string) => `
@@ -81,20 +93,39 @@ def echo(n):
     return n
 `;
   const client = `
-import ctypes, subprocess, sys, threading
 from shop import echo
-worker = "worker --pool=solo --loglevel=ERROR --without-mingle --without-gossip"
-def work():
-    while True:  # whatever ends is started again, as Kubernetes does it
-        subprocess.run(
-            [sys.executable, "-m", "celery", "-A", "shop", *worker.split()],
-            preexec_fn=lambda: ctypes.CDLL(None).prctl(1, 9),  # it ends with this program
-        )
-threading.Thread(target=work, daemon=True).start()
+${restarting('celery -A shop worker --pool=solo --loglevel=ERROR --without-mingle --without-gossip')}
 ${count('print("ok" if echo.delay(n).get(timeout=5) == n else "another result", n, flush=True)')}`;
   return {
     files: { 'shop.py': shop, 'client.py': client, 'main.py': mainOf('celery, redis.sentinel') },
     command: [CELERY as string, 'main.py'],
     environment: path === undefined ? {} : { PYTHONPATH: path },
+  };
+}
+
+/** Returns the RQ snippet as a program. A write succeeds when a worker has run a job. */
+export function inRq(): Counting {
+  const client = `
+import time
+from redis import Redis
+from rq import Queue
+from settings import REDIS_URL
+${restarting('rq.cli worker --config settings --quiet')}
+queue = Queue(connection=Redis.from_url(REDIS_URL))
+def run(n):
+    job = queue.enqueue("math.floor", n)
+    deadline = time.monotonic() + 5
+    while job.get_status() != "finished":
+        if time.monotonic() > deadline:
+            raise TimeoutError("no worker has run the job")
+        time.sleep(0.05)
+${count('run(n); print("ok", n, flush=True)')}`;
+  return {
+    files: {
+      'settings.py': snippetOf('python', (text) => text.includes('REDIS_URL =')),
+      'client.py': client,
+      'main.py': mainOf('rq'),
+    },
+    command: [RQ as string, 'main.py'],
   };
 }
