@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { IMAGES } from '../../../../src/contract/versions/images.js';
 import { documentedMain, newApp } from '../../../repository/docs/support/apps.js';
 import { ARCHIVE, example, PACK, PACKAGE } from '../../../repository/docs/support/examples.js';
-import { blocksOf } from '../../../repository/docs/support/pages.js';
+import { blocksOf, read } from '../../../repository/docs/support/pages.js';
 import { CLONE } from '../../../support/clone.js';
 import { CONFIRMED } from '../../../support/shell.js';
 import { workspace } from './support.js';
@@ -27,6 +27,14 @@ it("the README's first commands deploy its chart, and show the Job's get, set an
   const quoted = blocksOf('README.md').find(({ words }) => words[0] === 'verify');
   const printed = await shell.must(commands);
   for (const message of (quoted?.text ?? 'no block').trimEnd().split('\n')) expect(printed).toContain(message);
+
+  // A suspended Job never completes, like one that has failed.
+  await shell.must(`kubectl create job earlier --image=none --dry-run=client -o json |
+    kubectl patch --local -f - --type merge -p '{"spec":{"suspend":true}}' -o json | kubectl create -f -
+    kubectl label job earlier redis-sentinel.cdk8s.io/topology=quickstart`);
+  const again = commands.slice(commands.indexOf('kubectl apply'));
+  await shell.must(again.replace('--timeout=10m', '--timeout=2s'), { failures: [1] });
+  await shell.must(`${/Before a second attempt, run `(.+?)`/.exec(read('README.md'))?.[1]}\n${again}`);
 });
 
 it('a new cdk8s app deploys a topology and a client, and follows the procedures of day 2', async () => {
