@@ -165,12 +165,14 @@ describe('temporary files', () => {
 
 describe('the snapshot of a planned stop', () => {
   const position = { replicationId: 'a'.repeat(40), offset: 4711 };
+  const field = (...texts: string[]) => `\xfa${texts.map((text) => String.fromCharCode(text.length) + text).join('')}`;
+  const header = `REDIS0009${field('repl-id', position.replicationId)}${field('repl-offset', `${position.offset}`)}`;
 
   async function stopped() {
     const files = await written();
     const dump = join(files.dir, 'dump.rdb');
-    copyFileSync(files.base, dump);
-    await noteSnapshot(files.dataDir, position);
+    writeFileSync(dump, `${header}\xff${'\0'.repeat(8)}`, 'latin1');
+    await noteSnapshot(files.dataDir);
     return { ...files, dump, inspect: async () => (await files.volume.inspect(VERSION, undefined)).data };
   }
 

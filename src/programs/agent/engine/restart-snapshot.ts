@@ -1,4 +1,4 @@
-import { parseInfo, positionIn, type ReplicationPosition } from '../../../redis/info.js';
+import { parseInfo } from '../../../redis/info.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import type { ServerConnections } from '../connections/server-connections.js';
@@ -29,8 +29,8 @@ interface ServerLifecycle {
  * status of 0 therefore proves that both files have the same data.
  */
 export class RestartSnapshot {
-  /** The run of the server that will save a snapshot, and its position at the time of the request. */
-  private requested?: { readonly token: string; readonly position: ReplicationPosition };
+  /** The run of the server that will save a snapshot. */
+  private requestedToken?: string;
 
   constructor(
     private readonly context: AgentContext,
@@ -55,9 +55,9 @@ export class RestartSnapshot {
   /** Marks the snapshot as usable if the server has saved it. Call this after the server's exit. */
   async finish(): Promise<void> {
     const { settings, log } = this.context;
-    if (!this.requested) return;
-    if (!this.lifecycle.hasExitedCleanly(this.requested.token)) return log(event('snapshot-skipped', {}, UNFINISHED));
-    await noteSnapshot(settings.dataDir, this.requested.position);
+    if (!this.requestedToken) return;
+    if (!this.lifecycle.hasExitedCleanly(this.requestedToken)) return log(event('snapshot-skipped', {}, UNFINISHED));
+    await noteSnapshot(settings.dataDir);
     log(event('snapshot-saved'));
   }
 
@@ -75,7 +75,7 @@ export class RestartSnapshot {
       return `a snapshot needs up to ${Math.ceil(needed)} MiB, but the volume has ${Math.floor(free)} MiB free. Enlarge the volume`;
     const outcome = await this.send(['CONFIG', 'SET', 'shutdown-on-sigterm', 'save']);
     if (outcome.kind !== 'reply') return `CONFIG SET failed: ${describe(outcome)}`;
-    this.requested = { token, position: positionIn(info) };
+    this.requestedToken = token;
     return undefined;
   }
 

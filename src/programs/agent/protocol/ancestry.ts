@@ -3,10 +3,10 @@
 // Each term records where its master's data ended in the last few epochs, like a timeline history in PostgreSQL. A server
 // whose own data goes beyond that point has writes that a sync would destroy.
 
-import type { Position } from './position.js';
+import { covers, type Position } from './position.js';
 import type { DataExtent, Term } from './state.js';
 
-/** A server that has missed more elections than this cannot be compared. The record must fit in one disk sector. */
+/** Offsets can be compared across this many elections. The record must fit in one disk sector. */
 const MAX_ANCESTORS = 3;
 
 /** The data of one server, and the last term that the server had joined with that data. */
@@ -15,7 +15,7 @@ export interface HeldData {
   readonly position: Position;
   /** The replication ID of the data, if the position does not show it. */
   readonly streamId?: string;
-  /** For a master's data: the offset after which a failover may lose its writes. Undefined if it may lose none. */
+  /** The offset after which the data has no writes, or only those that a failover may lose. Undefined if it is unknown. */
   readonly neededOffset?: number;
 }
 
@@ -26,6 +26,17 @@ export function ancestryOf({ term, position }: HeldData): DataExtent[] {
   return [extent, ...(term.ancestry ?? []).filter(({ epoch }) => epoch < extent.epoch)].slice(0, MAX_ANCESTORS);
 }
 
+/**
+ * Returns the origin of the term that a server begins with its data, or undefined if the election may have lost a write.
+ *
+ * **Invariant: a term shares its origin only with terms that began with all data of the previous epoch's running master.**
+ * @param promised the final positions of the other servers
+ */
+export function inheritOrigin({ term, position }: HeldData, epoch: number, promised: Position[]): string | undefined {
+  const last = [position, ...promised].find((one) => one.wasMaster && one.stream && one.epoch === epoch - 1);
+  return term.isWritable && term.epoch === last?.epoch && covers(position, last) ? originOf(term) : undefined;
+}
+
 /** Whether the master of `next` has all of the data, except for unconfirmed writes that a failover may lose. */
 export function isInherited({ term, position, streamId, neededOffset = Infinity }: HeldData, next: Term): boolean {
   const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
@@ -34,8 +45,11 @@ export function isInherited({ term, position, streamId, neededOffset = Infinity 
   if ((next.forcedIn ?? 0) > term.epoch) return false;
   const own = extentOf(position, position.maxEpoch);
   const ancestor = next.ancestry?.find(({ epoch }) => epoch === own.epoch);
-  if (!ancestor || (streamId && ancestor.stream && ancestor.stream !== shortId(streamId))) return false;
-  if (position.wasMaster && ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
+  if (streamId && ancestor?.stream && ancestor.stream !== shortId(streamId)) return false;
+  // Offsets decide if there are any, because a master whose agent dies after its promise may accept more writes.
+  const isUnbroken = own.epoch === term.epoch && term.epoch < next.epoch && next.origin === originOf(term);
+  if (!ancestor || (isUnbroken && own.offset === undefined)) return isUnbroken;
+  if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
   return reaches(ancestor, own);
 }
 
@@ -47,6 +61,10 @@ export function forkOffset({ ancestry = [] }: Term, replicationId: string): numb
 /** Servers that have lost their volumes can help to elect a second master in an epoch that they have forgotten. */
 function isSameTerm(one: Term, other: Term): boolean {
   return one.master === other.master && (one.id ?? other.id) === (other.id ?? one.id);
+}
+
+function originOf({ origin, epoch, id, master }: Term): string {
+  return origin ?? `${epoch}/${id ?? master}`;
 }
 
 function reaches(ancestor: DataExtent, own: DataExtent): boolean {

@@ -6,7 +6,7 @@
 // both. That server confirmed the write before it promised, because it is sealed afterwards. Its position therefore
 // includes the write, and the new master's position covers that position.
 
-import { ancestryOf } from './ancestry.js';
+import { ancestryOf, inheritOrigin } from './ancestry.js';
 import { type RunningServer, syncedId } from './local-position.js';
 import { isMajority, mergeMemberships, sizesInForce } from './membership.js';
 import { covers, distrustTornFile, hasLongestFile, type Position, stillHolds } from './position.js';
@@ -126,8 +126,10 @@ export function beginTerm(member: Member, server: SealedServer, needsDisk: boole
     lineage,
     forcedIn,
   };
-  const ancestry = ancestryOf({ term: record.term, position: server.position });
-  const joined = join(member, server, { ...term, ancestry });
+  const data = { term: record.term, position: server.position };
+  const promised = promisesFor(ballot, peers).map(({ position }) => position);
+  const origin = inheritOrigin(data, epoch, promised);
+  const joined = join(member, server, { ...term, origin, ancestry: ancestryOf(data) });
   return joined && choice.isForced ? { ...joined, membership: { settled: { size, epoch }, proposed: [] } } : joined;
 }
 

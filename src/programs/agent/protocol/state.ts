@@ -44,6 +44,8 @@ export interface Term {
   readonly lineage?: string;
   /** The last epoch whose master an operator has chosen, or whose head was elected without the last master's data. */
   readonly forcedIn?: number;
+  /** Identifies the earliest term since which no election has lost a write. Undefined if that is this term. */
+  readonly origin?: string;
   /** The data of earlier epochs that the master started with, newest first (see ancestry.ts). */
   readonly ancestry?: readonly DataExtent[];
 }

@@ -21,7 +21,7 @@ export interface DataSource {
 }
 
 export interface CheckedData
-  extends Pick<VolumeData, 'position' | 'repair' | 'fault' | 'foreign'>,
+  extends Pick<VolumeData, 'position' | 'repair' | 'fault' | 'foreign' | 'snapshot'>,
     Partial<Pick<CheckedIncrements, 'markedWritesEnd' | 'isIdle' | 'unmarkedSeconds'>> {
   /** The path of the snapshot, or of the AOF's base file. */
   readonly base?: string;
@@ -50,9 +50,11 @@ export async function newestSource(dataDir: string): Promise<DataSource | undefi
  */
 export async function checkData({ format, path }: DataSource, version: string, id?: string): Promise<CheckedData> {
   if (format === 'snapshot') {
+    const { replicationId, offset = 0 } = readRdbHeader(await readAt(path, 0, HEADER_BYTES)) ?? {};
+    const snapshot = replicationId ? { replicationId, offset } : undefined;
     // A snapshot has no mark, so its epoch is unknown.
-    const position = { ...UNKNOWN_POSITION, offset: readRdbHeader(await readAt(path, 0, HEADER_BYTES))?.offset ?? 0 };
-    return { base: path, increments: [], position, ...(await checkBase(path, version)) };
+    const position = { ...UNKNOWN_POSITION, offset };
+    return { base: path, increments: [], position, snapshot, ...(await checkBase(path, version)) };
   }
   const listed = await listFiles(path);
   const base = listed.base && join(path, listed.base);

@@ -9,7 +9,6 @@ import type { ObservedState, ServerInfo } from '../state/observed-state.js';
 import type { Substitute } from '../state/orders.js';
 import { hasData, storedData } from '../state/position.js';
 import { runningInfo } from '../state/views.js';
-import { readAt } from './append-only.js';
 import { checkData, newestSource } from './data-files.js';
 import {
   continuesStream,
@@ -27,7 +26,6 @@ import { parseChecked } from './durable-files.js';
 import { disk, readIfExists } from './file-system.js';
 import { HeldFiles } from './held-files.js';
 import { keepFiles, NOTE_FILE, renameCopy, sourceIn } from './kept-copies.js';
-import { HEADER_BYTES, readRdbHeader } from './rdb-header.js';
 
 /** The interval between two checks for replaced files while INFO shows no change. An idle agent leaves the disk alone. */
 const FILE_CHECK_MS = 60_000;
@@ -222,7 +220,7 @@ export class DataGuard {
   private async isLastSnapshotOf(note: DataNote | undefined): Promise<boolean> {
     const source = await newestSource(this.props.dataDir);
     if (source?.format !== 'snapshot' || !this.props.snapshots || !note || note.expectsSync) return false;
-    const { replicationId, offset } = readRdbHeader(await readAt(source.path, 0, HEADER_BYTES)) ?? {};
+    const { replicationId, offset } = (await checkData(source, '')).snapshot ?? {};
     return continuesStream(note, { replicationId, streamOffset: offset });
   }
 
@@ -268,7 +266,7 @@ export class DataGuard {
   }
 
   private isInherited(term: Term, position: Position, next: Term | undefined): boolean {
-    const neededOffset = this.props.observed().plan.strict ? 0 : undefined;
+    const neededOffset = this.props.observed().plan.strict && position.wasMaster ? 0 : undefined;
     return next !== undefined && isInherited({ term, position, neededOffset }, next);
   }
 

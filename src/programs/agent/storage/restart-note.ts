@@ -1,6 +1,5 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ReplicationPosition } from '../../../redis/info.js';
 import { readText } from '../common/files.js';
 import { restartNotePath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
@@ -14,8 +13,6 @@ import { keepFiles } from './kept-copies.js';
 // may be older. A server that resumed from an older snapshot would report a position below writes that it has confirmed.
 
 interface RestartNote {
-  /** The server's position shortly before it saved the snapshot. */
-  readonly position?: ReplicationPosition;
   /** The fingerprint of the snapshot and the AOF after the server's exit. */
   readonly files?: string;
   /** The reason why there is no snapshot. */
@@ -23,8 +20,8 @@ interface RestartNote {
 }
 
 /** Records that `dump.rdb` has exactly the data of the AOF. The server must have exited. */
-export async function noteSnapshot(dataDir: string, position: ReplicationPosition): Promise<void> {
-  await write(dataDir, { position, files: await fingerprint(dataDir) });
+export async function noteSnapshot(dataDir: string): Promise<void> {
+  await write(dataDir, { files: await fingerprint(dataDir) });
 }
 
 /** Deletes the old snapshot of a server that has an AOF, and returns the volume's free bytes. */
@@ -48,18 +45,20 @@ export async function removeRestartNote(dataDir: string): Promise<void> {
 
 /**
  * Returns the position of the snapshot if a server may start from it, or else the reason why not.
+ *
+ * **Invariant: only a snapshot's header gives its position.** A server can resync between its preStop hook and SIGTERM.
  * @param version the engine's `--version` line
  */
 export async function checkSnapshot(
   dataDir: string,
   version: string,
 ): Promise<Pick<VolumeData, 'snapshot' | 'whyNoSnapshot'>> {
-  const { position, files, reason } = read(dataDir);
-  if (!position) return { whyNoSnapshot: reason };
+  const { files, reason } = read(dataDir);
+  if (!files) return { whyNoSnapshot: reason };
   if (files !== (await fingerprint(dataDir).catch(() => '')))
     return { whyNoSnapshot: 'the data files have changed since the server stopped' };
-  const { fault } = await checkData(snapshotIn(dataDir), version);
-  return fault === undefined ? { snapshot: position } : { whyNoSnapshot: 'this engine cannot read the snapshot' };
+  const { fault, snapshot } = await checkData(snapshotIn(dataDir), version);
+  return fault === undefined ? { snapshot } : { whyNoSnapshot: 'this engine cannot read the snapshot' };
 }
 
 /**
@@ -69,9 +68,9 @@ export async function checkSnapshot(
  * @returns the path of the new kept copy, if there is one
  */
 export async function keepUnusedSnapshot(dataDir: string, isDamaged: boolean): Promise<string | undefined> {
-  const { position, files } = read(dataDir);
+  const { files } = read(dataDir);
   const snapshot = snapshotIn(dataDir);
-  if (!position || !disk.existsSync(snapshot.path)) return undefined;
+  if (!files || !disk.existsSync(snapshot.path)) return undefined;
   if (!isDamaged && files === (await fingerprint(dataDir).catch(() => ''))) return undefined;
   return keepFiles(dataDir, 'replaced-last-snapshot', snapshot);
 }

@@ -2,9 +2,8 @@
 
 import { isInherited } from '../../protocol/ancestry.js';
 import { storedPosition } from '../../protocol/local-position.js';
-import type { FilePosition } from '../../protocol/position.js';
 import type { EpochRecord, Term } from '../../protocol/state.js';
-import type { ObservedState, ServerInfo } from '../../state/observed-state.js';
+import type { ObservedState, ServerInfo, VolumeData } from '../../state/observed-state.js';
 import { storedData } from '../../state/position.js';
 import { addressOf } from '../../state/reports.js';
 
@@ -94,8 +93,9 @@ export function continuesStream(
 }
 
 /** The end of a copy's files. */
-export interface CopyEnd {
-  readonly position: FilePosition;
+export interface CopyEnd extends Pick<VolumeData, 'position' | 'snapshot'> {
+  /** See `MarkScanner.isIdle`. */
+  readonly isIdle?: boolean;
   /** See `MarkScanner.markedWritesEnd`. */
   readonly markedWritesEnd?: number;
   /** See `MarkScanner.unmarkedSeconds`. */
@@ -118,6 +118,8 @@ export function isCovered(
   const { plan, epochRecord } = observed;
   const { term, stream } = note;
   if (note.isExpendable || continuesStream(note, info)) return true;
+  if (end.snapshot?.replicationId === info.replicationId && end.snapshot.offset <= (info.streamOffset ?? -1))
+    return true;
   // The data has changed without an election. A head keeps the data that a feeder replaces for all of its replicas.
   if (next.epoch === term.epoch && (term.master === plan.ordinal || (term.isWritable && stream))) return false;
   if (!epochRecord || (term.isWritable && end.position.epoch > term.epoch)) return false;
@@ -132,7 +134,10 @@ export function isCovered(
   // Offsets also count Pub/Sub messages, which files lack. Long after a mark, those can outweigh any missing writes.
   if (term.isWritable && !mayLoseWrites && next.epoch !== term.epoch && unmarkedSeconds > MAX_MARK_GAP.idle)
     return false;
-  return isInherited({ term, position, streamId: stream?.id, neededOffset: mayLoseWrites ? 0 : settled }, next);
+  // A replica's last writes all count, but the marks that follow them do not.
+  const needed = position.wasMaster || end.isIdle ? settled : undefined;
+  const neededOffset = position.wasMaster && mayLoseWrites ? 0 : needed;
+  return isInherited({ term, position, streamId: stream?.id, neededOffset }, next);
 }
 
 /** Returns `term` with the ancestry that its master has recorded, or undefined if that master has not reported yet. */

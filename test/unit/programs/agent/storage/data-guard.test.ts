@@ -3,7 +3,7 @@ import fs from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ancestryOf, isInherited } from '../../../../../src/programs/agent/protocol/ancestry.js';
+import { ancestryOf, inheritOrigin, isInherited } from '../../../../../src/programs/agent/protocol/ancestry.js';
 import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
 import type { Term } from '../../../../../src/programs/agent/protocol/state.js';
 import type { ObservedState, ServerInfo } from '../../../../../src/programs/agent/state/observed-state.js';
@@ -30,7 +30,23 @@ function wonBy(position: Position, term = OLD): Term {
   return termOf(term.epoch + 1, 2, { ancestry: ancestryOf({ term, position }) });
 }
 
+/** Returns the term after several elections, whose winners lack the given numbers of bytes of the running master. */
+function afterSwitchovers(lacking: number[], first = OLD): Term {
+  return lacking.reduce((term, bytes) => {
+    const position = streamAt(term.epoch, 10);
+    const master = { ...streamAt(term.epoch, 10 + bytes), ...MASTER };
+    return { ...wonBy(position, term), origin: inheritOrigin({ term, position }, term.epoch + 1, [master]) };
+  }, first);
+}
+
 it.each<[string, Position, Term, boolean]>([
+  ['a server that has missed five switchovers', fileAt(3, 9), afterSwitchovers([0, 0, 0, 0, 0]), false],
+  ['a server without a mark after a switchover', UNMARKED, afterSwitchovers([0]), false],
+  ['a master that has written after its promise', fileAt(3, 11, MASTER), afterSwitchovers([0]), true],
+  ['a server that has missed a loss and four switchovers', fileAt(3, 9), afterSwitchovers([1, 0, 0, 0, 0]), true],
+  ['a server that has missed four switchovers and a loss', fileAt(3, 9), afterSwitchovers([0, 0, 0, 0, 1]), true],
+  ['a server with data from before the switchovers', fileAt(2, 9), afterSwitchovers([0, 0, 0, 0]), true],
+  ["a server after a second master's switchovers", fileAt(3, 9), afterSwitchovers([0, 0, 0, 0], termOf(3, 2)), true],
   ['an equal replica', streamAt(3, 10), wonBy(streamAt(3, 10)), false],
   ['a replica that is ahead', streamAt(3, 11), wonBy(streamAt(3, 10)), true],
   ['a replica whose master is elected again', streamAt(3, 10), wonBy({ ...streamAt(3, 10), ...MASTER }), false],
@@ -55,6 +71,15 @@ it.each<[string, Position, Term, boolean]>([
   ['a standby with another stream', received('b', 9), wonBy(received('a', 10)), true],
 ])('decides whether to report the files of %s', (_, position, next, keeps) => {
   expect(isInherited({ term: OLD, position }, next)).toBe(!keeps);
+});
+
+it.each<[string, number, Position[]]>([
+  ['the last master has not promised', 4, [streamAt(3, 10)]],
+  ['the last master has restarted', 4, [fileAt(3, 1, MASTER)]],
+  ['the last master has other data', 4, [OVERWRITTEN_MASTER]],
+  ['an epoch in between may have had a master', 5, [{ ...streamAt(3, 10), ...MASTER }]],
+])('a term inherits no origin if %s', (_, epoch, promised) => {
+  expect(inheritOrigin({ term: OLD, position: streamAt(3, 10) }, epoch, promised)).toBeUndefined();
 });
 
 describe('the guard of a replica', () => {

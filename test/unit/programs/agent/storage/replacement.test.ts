@@ -58,6 +58,28 @@ it.each([
   expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
 });
 
+it.each([
+  ['has every write before the marks', true, 500, true],
+  ['lacks a write before the marks', true, 499, false],
+  ['lacks a write after the last mark', false, 998, false],
+])('labels the copy of a replica that was ahead of a master which %s', (_, isIdle, reached, expected) => {
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
+  for (const strict of [false, true]) {
+    const observed = { ...new Scene({ me: 's1', strict }).observed(), epochRecord: recordOf(4, 2) };
+    expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
+  }
+});
+
+it.each([
+  ['continues', 'new', 20, true],
+  ['is behind', 'new', 21, false],
+  ['does not share', 'other', 20, false],
+])('labels a snapshot whose stream the server %s, even if the note is older', (_, replicationId, offset, expected) => {
+  const observed = { ...new Scene({ me: 's1' }).observed(), epochRecord: recordOf(4, 2) };
+  const end = { position: { epoch: 0, offset, bytes: 1 }, snapshot: { replicationId, offset } };
+  expect(isCovered(observed, replacedAt(10), SYNCED, OLD, end)).toBe(expected);
+});
+
 it('does not date the files by a term that the server has joined without a sync', () => {
   const observed = {
     ...new Scene({ me: 's0' }).observed(),
