@@ -70,5 +70,9 @@ it('an update while a server cannot be scheduled is warned of, and waits for tha
     expect(outages[0]?.ms).toBeLessThanOrEqual(within(1000));
     for (const pod of ['cache-0', 'cache-1', 'cache-2'])
       expect(await kubectl.run(['logs', pod, '-c', 'redis']), pod).toContain('Successful partial resynchronization');
+    // OldDataKept names each copy that may hold lost writes.
+    await expect
+      .poll(() => statusOf('cache', kubectl), { timeout: 60_000 })
+      .toMatchObject({ code: 0, text: expect.not.stringMatching(/(replaced|uncompared)-/) });
   });
 });

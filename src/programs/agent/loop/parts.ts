@@ -157,6 +157,7 @@ export class AgentParts {
     const needsFullSync = info !== undefined && hasSkipped(this.driver.memory.rejections, info);
     if (needsFullSync) await this.facts.write('skipped', true);
     await this.restartSnapshot.request(needsFullSync ? SKIPPED_COMMAND : obstacle);
+    if (info) await this.guard.refresh();
   }
 
   /** Deletes the files that `recover` has staged, unless its request is still pending. */

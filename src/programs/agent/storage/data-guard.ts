@@ -109,9 +109,12 @@ export class DataGuard {
     const { position } = joinedWith;
     if (position.stream && !this.isInherited(before.term, position, withAncestry(observed, term)))
       await this.holdAllWrites();
-    else if ((await held.currentVersion()) !== (await held.heldVersion()))
-      // The server may have rewritten its files since the last check. If this fails, the earlier ones stay held.
-      await Promise.allSettled([this.inTurn(() => this.holdCurrentFiles())]);
+    else if ((await held.currentVersion()) !== (await held.heldVersion())) await this.refresh();
+  }
+
+  /** Catches up with a rewrite or a resync since the last check. If that fails, the earlier files stay held. */
+  async refresh(): Promise<void> {
+    await Promise.allSettled([this.inTurn(() => this.holdCurrentFiles())]);
   }
 
   /** Guards the flag that makes loadable files count as no data, because they are from another topology. */

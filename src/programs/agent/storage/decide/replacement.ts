@@ -35,8 +35,9 @@ export function describeFiles(
   // A server joins a term before it has that term's data.
   const recorded = position.epoch > 0 && position.epoch < record.term.epoch ? unknownTerm(record) : record.term;
   const term = before && before.term.epoch >= position.epoch ? before.term : recorded;
-  const resumed =
-    resumes && snapshot ? { epoch: term.epoch, id: snapshot.replicationId, offset: snapshot.offset } : undefined;
+  // A snapshot with another ID than the note may come from a full sync that SIGTERM has interrupted.
+  const isSameData = resumes && snapshot && snapshot.replicationId === before?.stream?.id;
+  const resumed = isSameData ? { epoch: term.epoch, id: snapshot.replicationId, offset: snapshot.offset } : undefined;
   const stream = term.isWritable ? resumed : received;
   const incarnation = before?.incarnation ?? observed.incarnation?.record?.id;
   return { term, incarnation, stream, expectsSync: !resumed, isExpendable: before?.isExpendable };

@@ -80,6 +80,18 @@ it.each([
   expect(isCovered(observed, replacedAt(10), SYNCED, OLD, end)).toBe(expected);
 });
 
+it.each([
+  ['the ID of the note', 'old', true],
+  ['another ID, which a full sync may have brought', 'new', false],
+])('lets a server rewrite its AOF without a copy only after a snapshot with %s', (_, replicationId, expected) => {
+  const data = { there: true, position: { epoch: 3, offset: 900, bytes: 0 }, snapshot: { replicationId, offset: 15 } };
+  const observed = { ...new Scene({ me: 's1' }).observed(), data, epochRecord: recordOf(4, 2) };
+  const note = describeFiles(observed, recordOf(4, 2), true, OLD);
+  const info = { ...SYNCED, replicationId };
+  expect(isRewrite(note, info)).toBe(expected);
+  expect(isCovered(observed, replacedAt(10), info, note, { position: data.position })).toBe(expected);
+});
+
 it('does not date the files by a term that the server has joined without a sync', () => {
   const observed = {
     ...new Scene({ me: 's0' }).observed(),
