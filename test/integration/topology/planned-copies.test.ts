@@ -25,11 +25,11 @@ const LONG = { tags: 'long', timeout: 120_000 + RESTARTS * 30_000 };
 const RESYNC_DELAY_MS = 300;
 const SIGTERM_DELAY_MS = 1000;
 const RELAY_PORT = 16_399;
-/** Makes a demoted master reach the new one through a relay. */
+/** Makes a server whose preStop hook is running reach its master through a relay. */
 const THROUGH_RELAY = {
   source: 'election/role-changer.ts',
   from: 'master as string, String(settings.redisPort)',
-  to: `master as string, String(wasMaster ? ${RELAY_PORT} : settings.redisPort)`,
+  to: `master as string, String(readText(settings.runDir + '/hand-over.asked') === undefined ? settings.redisPort : ${RELAY_PORT})`,
 };
 const SNAPSHOTS = { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) };
 const VARIANTS: [string, RedisSentinelProps][] = [
@@ -82,9 +82,10 @@ async function stopSlowly(rehearsal: Rehearsal, master: string, isAgentLate: boo
   const { view, endpoints, servers } = rehearsal;
   const redis = rehearsal.container(master, 'redis');
   const hook = redis.execute(redis.plan.preStop ?? [], 60_000);
-  const isOpen = hook.then(() => sleep(RESYNC_DELAY_MS));
+  const linkAtHookEnd = hook.then(async () => (await view.info(master)).master_link_status);
+  const isOpen = linkAtHookEnd.then(() => sleep(RESYNC_DELAY_MS));
   const relays = servers.map((pod) => relayTo(endpoints.addressOf(pod), endpoints.redisPort, isOpen));
-  await hook;
+  expect(await linkAtHookEnd).toBe('down');
   if (isAgentLate) rehearsal.signalAgent(master, 'SIGSTOP');
   const hasResynced = async () => {
     const { master_link_status: link, master_replid: id = '' } = await view.info(master);
