@@ -48,15 +48,15 @@ export function* updateFindings({ found, pods }: ObservedObjects): Generator<Fin
  * Adds the commands that roll out a change to the first error whose fix names a key of the topology, in backticks.
  *
  * A rolling update replaces the last pod, and waits until it is ready. It therefore never reaches the other pods that
- * cannot start, and Kubernetes recreates them with their old template if they are deleted. A new StatefulSet has only
- * the new template, and adopts the running pods and all volumes.
+ * cannot start, and Kubernetes recreates them with their old template if they are deleted. It also rejects another size
+ * or class of the volumes. A new StatefulSet has only the new template, and adopts the running pods and all volumes.
  */
 export function withRollout(topology: string, findings: readonly Finding[], objects?: ObservedObjects): Finding[] {
   const cause = findings.find(({ kind, fix }) => kind === 'error' && fix.includes('`'));
   const sets = (objects?.found.filter(({ kind }) => kind === 'StatefulSet') ?? []) as Workload[];
   const podOf = (name: string) => objects?.pods.find(({ metadata }) => metadata.name === name);
   const isBlocked = (pod?: Pod) => pod === undefined || (!isReady(pod) && hasNeverStarted(pod));
-  const stuck = sets.filter((set) => podNamesOf(set).slice(0, -1).map(podOf).some(isBlocked));
+  const stuck = sets.filter((set) => podNamesOf(set).map(podOf).some(isBlocked));
   if (!cause || stuck.length === 0) return [...findings];
   const pods = stuck.flatMap(podNamesOf).filter((name) => podOf(name) && isBlocked(podOf(name)));
   const unbound = `kubectl get pvc -l ${INSTANCE}=${topology} -o jsonpath='{.items[?(@.status.phase=="Pending")].metadata.name}'`;

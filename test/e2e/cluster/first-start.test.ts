@@ -145,10 +145,13 @@ it.each<[string, object, RegExp, string, object]>([
   await user.verify();
 });
 
-it('the advice for a quota starts the topology, although its first pod has used up the quota', async () => {
-  const user = await User.create('quota');
-  await user.shell.must('kubectl create quota team --hard=requests.memory=2500Mi');
-  await user.deploy({ memory: '2Gi', persistence: { size: '8Gi' } });
+it.each([
+  { pods: 1, memory: '1280Mi' },
+  { pods: 2, memory: '512Mi' },
+])('the advice for a quota that admits $pods of the pods starts the topology', async ({ pods, memory }) => {
+  const user = await User.create(`quota-${pods}`);
+  await user.shell.must('kubectl create quota team --hard=requests.memory=1800Mi');
+  await user.deploy({ memory });
   await user.follow(/StatefulSet cache cannot create.*exceeded quota/, '`memory`', { memory: '128Mi' });
   await user.verify();
 });

@@ -27,7 +27,7 @@ describe('in a cdk8s app', () => {
   });
 
   test.each(['cache', 'dist', 'dist/shop.k8s.yaml'])('status %s advises applying dist/', async (operand) => {
-    const service = { kind: 'Service', metadata: { name: 'cache-headless' } };
+    const service = { kind: 'Service', metadata: { name: 'cache-headless' }, spec: {} };
     const answers = { 'get --ignore-not-found': { out: json(service) }, 'get ': { out: json({ items: [] }) } };
     const { stdout } = await new FakeKubectl(answers, APP).run('status', operand);
     expect(stdout).toContain('kubectl apply -f dist/\n');

@@ -41,6 +41,7 @@ describe('the advice to change a topology', () => {
     [['never ready', 'missing', 'missing'], 'cache-0'],
     [['ready', 'unscheduled', 'no longer ready'], 'cache-1'],
     [['unscheduled', 'serving without its exporter', 'ready'], 'cache-0'],
+    [['ready', 'ready', 'unscheduled'], 'cache-2'],
     [['missing', 'missing', 'missing']],
   ])('deletes only the pods that have never served: %j', (states, deleted) => {
     expect(commandsFor(states)).toEqual([
@@ -50,10 +51,9 @@ describe('the advice to change a topology', () => {
     ]);
   });
 
-  test.each<[State[]]>([[['ready', 'ready', 'unscheduled']], [['no longer ready', 'ready', 'ready']]])(
-    'deletes nothing if a rolling update is enough: %j',
-    (states) => expect(commandsFor(states)).toEqual([]),
-  );
+  test('deletes nothing if all pods have served', () => {
+    expect(commandsFor(['no longer ready', 'ready', 'serving without its exporter'])).toEqual([]);
+  });
 
   test('is not added to a fix that needs no change', () => {
     expect(commandsFor(['unscheduled', 'unscheduled', 'unscheduled'], 'Uncordon a node.')).toEqual([]);
