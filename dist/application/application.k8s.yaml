@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-config-557f5368
+  name: application-config-1d16edc0
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -476,10 +477,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-88b1dc0b
-      ConfigMap/application-agent-3c30bd51
-      ConfigMap/application-agent-6d53c4f7
-      ConfigMap/application-config-557f5368
+      ConfigMap/application-agent-ef2130fd
+      ConfigMap/application-agent-72b96488
+      ConfigMap/application-agent-f7c77795
+      ConfigMap/application-config-1d16edc0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -593,6 +594,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: application
@@ -849,13 +853,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-557f5368
+                  name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-88b1dc0b
+                  name: application-agent-ef2130fd
               - configMap:
-                  name: application-agent-3c30bd51
+                  name: application-agent-72b96488
               - configMap:
-                  name: application-agent-6d53c4f7
+                  name: application-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-config-5609f414
+  name: cache-config-6585436f
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -607,15 +608,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-88b1dc0b
-      ConfigMap/cache-agent-3c30bd51
-      ConfigMap/cache-agent-6d53c4f7
+      ConfigMap/cache-agent-ef2130fd
+      ConfigMap/cache-agent-72b96488
+      ConfigMap/cache-agent-f7c77795
       ConfigMap/cache-auth-47b68310
-      ConfigMap/cache-config-5609f414
-      ConfigMap/cache-verify-20fd3d95
-      ConfigMap/cache-verify-9cc479a5
+      ConfigMap/cache-config-6585436f
+      ConfigMap/cache-verify-65a0d37d
+      ConfigMap/cache-verify-efe8a775
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-189d8040
+      Job.batch/cache-verify-84503301
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -731,6 +732,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: cache
@@ -989,13 +993,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-5609f414
+                  name: cache-config-6585436f
               - configMap:
-                  name: cache-agent-88b1dc0b
+                  name: cache-agent-ef2130fd
               - configMap:
-                  name: cache-agent-3c30bd51
+                  name: cache-agent-72b96488
               - configMap:
-                  name: cache-agent-6d53c4f7
+                  name: cache-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1162,11 +1166,7 @@ metadata:
   name: cache-auth
 spec:
   egress:
-    - ports:
-        - port: 443
-          protocol: TCP
-        - port: 6443
-          protocol: TCP
+    - {}
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-189d8040
+  name: cache-verify-84503301
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-3ca28439
+        redis-sentinel.cdk8s.io/verifies: cache-762c9037
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1348,9 +1348,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-20fd3d95
+                  name: cache-verify-65a0d37d
               - configMap:
-                  name: cache-verify-9cc479a5
+                  name: cache-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-config-557f5368
+  name: company-config-1d16edc0
 data:
   launch.sh: |
     #!/bin/sh
@@ -148,6 +148,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -627,15 +628,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-88b1dc0b
-      ConfigMap/company-agent-3c30bd51
-      ConfigMap/company-agent-6d53c4f7
+      ConfigMap/company-agent-ef2130fd
+      ConfigMap/company-agent-72b96488
+      ConfigMap/company-agent-f7c77795
       ConfigMap/company-auth-47b68310
-      ConfigMap/company-config-557f5368
-      ConfigMap/company-verify-20fd3d95
-      ConfigMap/company-verify-9cc479a5
+      ConfigMap/company-config-1d16edc0
+      ConfigMap/company-verify-65a0d37d
+      ConfigMap/company-verify-efe8a775
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-4c15e83b
+      Job.batch/company-verify-858b31fa
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -758,6 +759,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: company
@@ -1036,13 +1040,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-557f5368
+                  name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-88b1dc0b
+                  name: company-agent-ef2130fd
               - configMap:
-                  name: company-agent-3c30bd51
+                  name: company-agent-72b96488
               - configMap:
-                  name: company-agent-6d53c4f7
+                  name: company-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1225,11 +1229,7 @@ metadata:
   name: company-auth
 spec:
   egress:
-    - ports:
-        - port: 443
-          protocol: TCP
-        - port: 6443
-          protocol: TCP
+    - {}
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-4c15e83b
+  name: company-verify-858b31fa
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-17d383de
+        redis-sentinel.cdk8s.io/verifies: company-ab56657d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1418,9 +1418,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-20fd3d95
+                  name: company-verify-65a0d37d
               - configMap:
-                  name: company-verify-9cc479a5
+                  name: company-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-config-826b169d
+  name: development-config-d37df903
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -164,7 +165,7 @@ data:
     proto-max-bulk-len 24451114
     client-output-buffer-limit pubsub 30563893 7640973 60
     client-output-buffer-limit replica 63241718 0 0
-    active-defrag-ignore-bytes 8388608
+    active-defrag-ignore-bytes 16777216
     active-defrag-threshold-lower 5
     active-defrag-threshold-upper 25
     active-defrag-cycle-max 50
@@ -495,13 +496,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-88b1dc0b
-      ConfigMap/development-agent-3c30bd51
-      ConfigMap/development-agent-6d53c4f7
-      ConfigMap/development-config-826b169d
-      ConfigMap/development-verify-20fd3d95
-      ConfigMap/development-verify-9cc479a5
-      Job.batch/development-verify-58b7250a
+      ConfigMap/development-agent-ef2130fd
+      ConfigMap/development-agent-72b96488
+      ConfigMap/development-agent-f7c77795
+      ConfigMap/development-config-d37df903
+      ConfigMap/development-verify-65a0d37d
+      ConfigMap/development-verify-efe8a775
+      Job.batch/development-verify-903a3452
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -611,6 +612,7 @@ spec:
         app.kubernetes.io/instance: development
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
+        redis-sentinel.cdk8s.io/spread: preferred
         redis-sentinel.cdk8s.io/topology: development
     spec:
       affinity:
@@ -875,13 +877,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-826b169d
+                  name: development-config-d37df903
               - configMap:
-                  name: development-agent-88b1dc0b
+                  name: development-agent-ef2130fd
               - configMap:
-                  name: development-agent-3c30bd51
+                  name: development-agent-72b96488
               - configMap:
-                  name: development-agent-6d53c4f7
+                  name: development-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1123,7 +1125,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-58b7250a
+  name: development-verify-903a3452
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1136,7 +1138,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-2325eec7
+        redis-sentinel.cdk8s.io/verifies: development-79bd08a5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1217,9 +1219,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-20fd3d95
+                  name: development-verify-65a0d37d
               - configMap:
-                  name: development-verify-9cc479a5
+                  name: development-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

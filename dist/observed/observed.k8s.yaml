@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-ca0067cb
+  name: observed-config-878df8aa
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -552,14 +553,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-88b1dc0b
-      ConfigMap/observed-agent-3c30bd51
-      ConfigMap/observed-agent-6d53c4f7
-      ConfigMap/observed-config-ca0067cb
+      ConfigMap/observed-agent-ef2130fd
+      ConfigMap/observed-agent-72b96488
+      ConfigMap/observed-agent-f7c77795
+      ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-20fd3d95
-      ConfigMap/observed-verify-9cc479a5
-      Job.batch/observed-verify-60e8fb3e
+      ConfigMap/observed-verify-65a0d37d
+      ConfigMap/observed-verify-efe8a775
+      Job.batch/observed-verify-7262bf7a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -686,6 +687,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: observed
@@ -978,13 +982,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-ca0067cb
+                  name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-88b1dc0b
+                  name: observed-agent-ef2130fd
               - configMap:
-                  name: observed-agent-3c30bd51
+                  name: observed-agent-72b96488
               - configMap:
-                  name: observed-agent-6d53c4f7
+                  name: observed-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1992,8 +1996,9 @@ spec:
             description: "The resident memory of a server exceeds both 80 % of its container's limit and the size of a full server, or the agent has lowered maxmemory to offset fragmentation. A fork may get the server OOM-killed. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ResidentMemoryHigh'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A server's resident memory is near its container's limit, so a fork or a lagging replica may get it OOM-killed. The usual cause is
-              fragmentation. If the reason is `MaxmemoryLowered`, the master evicts keys or rejects writes earlier than usual,
-              and the agent overwrites any `CONFIG SET maxmemory`.
+              fragmentation. If the reason is `MaxmemoryLowered`, the master evicts keys earlier than usual,
+              and the agent overwrites any `CONFIG SET maxmemory`. The agent protects only servers with an `allkeys-*` eviction policy in this way.
+              Without defragmentation, deleting keys rarely lowers the resident memory.
 
               1. Run `cdkrs cli observed -- CONFIG GET activedefrag`. If the reply is `no`, remove the reason: use a newer version of the official image and, on Redis, remove `ioThreads`.
               2. Leave more room above `maxmemory`. Raising only `memory` does not help a full server, because the default `maxmemory` grows with it.
@@ -4711,7 +4716,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-60e8fb3e
+  name: observed-verify-7262bf7a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4724,7 +4729,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-d8452f1f observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-60802072 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4809,9 +4814,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-20fd3d95
+                  name: observed-verify-65a0d37d
               - configMap:
-                  name: observed-verify-9cc479a5
+                  name: observed-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-config-06ccc8f1
+  name: production-config-ebe9f1d9
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -508,13 +509,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-88b1dc0b
-      ConfigMap/production-agent-3c30bd51
-      ConfigMap/production-agent-6d53c4f7
-      ConfigMap/production-config-06ccc8f1
-      ConfigMap/production-verify-20fd3d95
-      ConfigMap/production-verify-9cc479a5
-      Job.batch/production-verify-57682983
+      ConfigMap/production-agent-ef2130fd
+      ConfigMap/production-agent-72b96488
+      ConfigMap/production-agent-f7c77795
+      ConfigMap/production-config-ebe9f1d9
+      ConfigMap/production-verify-65a0d37d
+      ConfigMap/production-verify-efe8a775
+      Job.batch/production-verify-bd331193
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -630,6 +631,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: production
@@ -886,13 +890,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-06ccc8f1
+                  name: production-config-ebe9f1d9
               - configMap:
-                  name: production-agent-88b1dc0b
+                  name: production-agent-ef2130fd
               - configMap:
-                  name: production-agent-3c30bd51
+                  name: production-agent-72b96488
               - configMap:
-                  name: production-agent-6d53c4f7
+                  name: production-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1144,7 +1148,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-57682983
+  name: production-verify-bd331193
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1157,7 +1161,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-d475bf8a
+        redis-sentinel.cdk8s.io/verifies: production-86708b86
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1238,9 +1242,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-20fd3d95
+                  name: production-verify-65a0d37d
               - configMap:
-                  name: production-verify-9cc479a5
+                  name: production-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-config-826b169d
+  name: quickstart-config-d37df903
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -164,7 +165,7 @@ data:
     proto-max-bulk-len 24451114
     client-output-buffer-limit pubsub 30563893 7640973 60
     client-output-buffer-limit replica 63241718 0 0
-    active-defrag-ignore-bytes 8388608
+    active-defrag-ignore-bytes 16777216
     active-defrag-threshold-lower 5
     active-defrag-threshold-upper 25
     active-defrag-cycle-max 50
@@ -610,15 +611,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-88b1dc0b
-      ConfigMap/quickstart-agent-3c30bd51
-      ConfigMap/quickstart-agent-6d53c4f7
+      ConfigMap/quickstart-agent-ef2130fd
+      ConfigMap/quickstart-agent-72b96488
+      ConfigMap/quickstart-agent-f7c77795
       ConfigMap/quickstart-auth-47b68310
-      ConfigMap/quickstart-config-826b169d
-      ConfigMap/quickstart-verify-20fd3d95
-      ConfigMap/quickstart-verify-9cc479a5
+      ConfigMap/quickstart-config-d37df903
+      ConfigMap/quickstart-verify-65a0d37d
+      ConfigMap/quickstart-verify-efe8a775
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-e8d4d149
+      Job.batch/quickstart-verify-17468479
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -731,6 +732,7 @@ spec:
         app.kubernetes.io/instance: quickstart
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
+        redis-sentinel.cdk8s.io/spread: preferred
         redis-sentinel.cdk8s.io/topology: quickstart
     spec:
       affinity:
@@ -995,13 +997,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-config-826b169d
+                  name: quickstart-config-d37df903
               - configMap:
-                  name: quickstart-agent-88b1dc0b
+                  name: quickstart-agent-ef2130fd
               - configMap:
-                  name: quickstart-agent-3c30bd51
+                  name: quickstart-agent-72b96488
               - configMap:
-                  name: quickstart-agent-6d53c4f7
+                  name: quickstart-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1180,11 +1182,7 @@ metadata:
   name: quickstart-auth
 spec:
   egress:
-    - ports:
-        - port: 443
-          protocol: TCP
-        - port: 6443
-          protocol: TCP
+    - {}
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1272,7 +1270,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-e8d4d149
+  name: quickstart-verify-17468479
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1285,7 +1283,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-e54794fc
+        redis-sentinel.cdk8s.io/verifies: quickstart-4ee3da42
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1366,9 +1364,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-20fd3d95
+                  name: quickstart-verify-65a0d37d
               - configMap:
-                  name: quickstart-verify-9cc479a5
+                  name: quickstart-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-96a3e539
+  name: secure-config-0b899548
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -545,13 +546,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-88b1dc0b
-      ConfigMap/secure-agent-3c30bd51
-      ConfigMap/secure-agent-6d53c4f7
-      ConfigMap/secure-config-96a3e539
-      ConfigMap/secure-verify-20fd3d95
-      ConfigMap/secure-verify-9cc479a5
-      Job.batch/secure-verify-f3ac0320
+      ConfigMap/secure-agent-ef2130fd
+      ConfigMap/secure-agent-72b96488
+      ConfigMap/secure-agent-f7c77795
+      ConfigMap/secure-config-0b899548
+      ConfigMap/secure-verify-65a0d37d
+      ConfigMap/secure-verify-efe8a775
+      Job.batch/secure-verify-b9f7060a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -675,6 +676,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: secure
@@ -1008,13 +1012,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-96a3e539
+                  name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-88b1dc0b
+                  name: secure-agent-ef2130fd
               - configMap:
-                  name: secure-agent-3c30bd51
+                  name: secure-agent-72b96488
               - configMap:
-                  name: secure-agent-6d53c4f7
+                  name: secure-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1298,7 +1302,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-f3ac0320
+  name: secure-verify-b9f7060a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1311,7 +1315,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-e5709daa
+        redis-sentinel.cdk8s.io/verifies: secure-5439de7c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1403,9 +1407,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-20fd3d95
+                  name: secure-verify-65a0d37d
               - configMap:
-                  name: secure-verify-9cc479a5
+                  name: secure-verify-efe8a775
         - name: password
           secret:
             defaultMode: 288

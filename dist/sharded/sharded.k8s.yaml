@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-a
-  name: shard-a-config-d55ac8c5
+  name: shard-a-config-91ca376a
 data:
   launch.sh: |
     #!/bin/sh
@@ -146,6 +146,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -474,10 +475,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-88b1dc0b
-      ConfigMap/shard-a-agent-3c30bd51
-      ConfigMap/shard-a-agent-6d53c4f7
-      ConfigMap/shard-a-config-d55ac8c5
+      ConfigMap/shard-a-agent-ef2130fd
+      ConfigMap/shard-a-agent-72b96488
+      ConfigMap/shard-a-agent-f7c77795
+      ConfigMap/shard-a-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -588,6 +589,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: shard-a
@@ -846,13 +850,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-d55ac8c5
+                  name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-88b1dc0b
+                  name: shard-a-agent-ef2130fd
               - configMap:
-                  name: shard-a-agent-3c30bd51
+                  name: shard-a-agent-72b96488
               - configMap:
-                  name: shard-a-agent-6d53c4f7
+                  name: shard-a-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -1033,7 +1037,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-b
-  name: shard-b-config-d55ac8c5
+  name: shard-b-config-91ca376a
 data:
   launch.sh: |
     #!/bin/sh
@@ -1156,6 +1160,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -1484,10 +1489,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-88b1dc0b
-      ConfigMap/shard-b-agent-3c30bd51
-      ConfigMap/shard-b-agent-6d53c4f7
-      ConfigMap/shard-b-config-d55ac8c5
+      ConfigMap/shard-b-agent-ef2130fd
+      ConfigMap/shard-b-agent-72b96488
+      ConfigMap/shard-b-agent-f7c77795
+      ConfigMap/shard-b-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1598,6 +1603,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: shard-b
@@ -1856,13 +1864,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-d55ac8c5
+                  name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-88b1dc0b
+                  name: shard-b-agent-ef2130fd
               - configMap:
-                  name: shard-b-agent-3c30bd51
+                  name: shard-b-agent-72b96488
               - configMap:
-                  name: shard-b-agent-6d53c4f7
+                  name: shard-b-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
@@ -2043,7 +2051,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: shard-c
-  name: shard-c-config-d55ac8c5
+  name: shard-c-config-91ca376a
 data:
   launch.sh: |
     #!/bin/sh
@@ -2166,6 +2174,7 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
+    hide-user-data-from-log yes
     shutdown-timeout 20
     latency-monitor-threshold 100
     crash-memcheck-enabled no
@@ -2494,10 +2503,10 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-88b1dc0b
-      ConfigMap/shard-c-agent-3c30bd51
-      ConfigMap/shard-c-agent-6d53c4f7
-      ConfigMap/shard-c-config-d55ac8c5
+      ConfigMap/shard-c-agent-ef2130fd
+      ConfigMap/shard-c-agent-72b96488
+      ConfigMap/shard-c-agent-f7c77795
+      ConfigMap/shard-c-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -2608,6 +2617,9 @@ spec:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
+                matchExpressions:
+                  - key: redis-sentinel.cdk8s.io/spread
+                    operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
                   app.kubernetes.io/instance: shard-c
@@ -2866,13 +2878,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-d55ac8c5
+                  name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-88b1dc0b
+                  name: shard-c-agent-ef2130fd
               - configMap:
-                  name: shard-c-agent-3c30bd51
+                  name: shard-c-agent-72b96488
               - configMap:
-                  name: shard-c-agent-6d53c4f7
+                  name: shard-c-agent-f7c77795
         - name: auth
           secret:
             defaultMode: 288
