@@ -17,6 +17,8 @@ export interface HeldData {
   readonly streamId?: string;
   /** The offset after which the data has no writes, or only those that a failover may lose. Undefined if it is unknown. */
   readonly neededOffset?: number;
+  /** Whether the server has joined a later term that had all of this data. */
+  readonly isSealed?: boolean;
 }
 
 /** Returns the ancestry of the term that a server begins with its data. */
@@ -38,7 +40,8 @@ export function inheritOrigin({ term, position }: HeldData, epoch: number, promi
 }
 
 /** Whether the master of `next` has all of the data, except for unconfirmed writes that a failover may lose. */
-export function isInherited({ term, position, streamId, neededOffset = Infinity }: HeldData, next: Term): boolean {
+export function isInherited(data: HeldData, next: Term): boolean {
+  const { term, position, streamId, neededOffset = Infinity, isSealed } = data;
   const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
   if (term.master === undefined || isOtherLineage) return false;
   if (next.epoch === term.epoch) return isSameTerm(term, next);
@@ -46,8 +49,9 @@ export function isInherited({ term, position, streamId, neededOffset = Infinity 
   const own = extentOf(position, position.maxEpoch);
   const ancestor = next.ancestry?.find(({ epoch }) => epoch === own.epoch);
   if (streamId && ancestor?.stream && ancestor.stream !== shortId(streamId)) return false;
-  // Offsets decide if there are any, because a master whose agent dies after its promise may accept more writes.
-  const isUnbroken = own.epoch === term.epoch && term.epoch < next.epoch && next.origin === originOf(term);
+  // An origin accounts only for the writes before a master's promise. If its agent then dies, a master may accept more.
+  const isFinal = !position.wasMaster || isSealed === true;
+  const isUnbroken = isFinal && own.epoch === term.epoch && term.epoch < next.epoch && next.origin === originOf(term);
   if (!ancestor || (isUnbroken && own.offset === undefined)) return isUnbroken;
   if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
   return reaches(ancestor, own);

@@ -22,6 +22,8 @@ export interface DataNote {
   readonly expectsSync?: boolean;
   /** Whether the data is an empty or unfinished import, or a user has asked to replace it. */
   readonly isExpendable?: boolean;
+  /** See `HeldData.isSealed`. */
+  readonly isSealed?: boolean;
 }
 
 /** @param resumes whether the server will load the snapshot of its planned stop, which allows a partial resync */
@@ -40,7 +42,8 @@ export function describeFiles(
   const resumed = isSameData ? { epoch: term.epoch, id: snapshot.replicationId, offset: snapshot.offset } : undefined;
   const stream = term.isWritable ? resumed : received;
   const incarnation = before?.incarnation ?? observed.incarnation?.record?.id;
-  return { term, incarnation, stream, expectsSync: !resumed, isExpendable: before?.isExpendable };
+  const isSealed = term === before?.term ? before.isSealed : undefined;
+  return { term, incarnation, stream, expectsSync: !resumed, isExpendable: before?.isExpendable, isSealed };
 }
 
 /**
@@ -138,7 +141,7 @@ export function isCovered(
   // A replica's last writes all count, but the marks that follow them do not.
   const needed = position.wasMaster || end.isIdle ? settled : undefined;
   const neededOffset = position.wasMaster && mayLoseWrites ? 0 : needed;
-  return isInherited({ term, position, streamId: stream?.id, neededOffset }, next);
+  return isInherited({ term, position, streamId: stream?.id, neededOffset, isSealed: note.isSealed }, next);
 }
 
 /** Returns `term` with the ancestry that its master has recorded, or undefined if that master has not reported yet. */

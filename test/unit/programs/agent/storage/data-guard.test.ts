@@ -43,6 +43,13 @@ it.each<[string, Position, Term, boolean]>([
   ['a server that has missed five switchovers', fileAt(3, 9), afterSwitchovers([0, 0, 0, 0, 0]), false],
   ['a server without a mark after a switchover', UNMARKED, afterSwitchovers([0]), false],
   ['a master that has written after its promise', fileAt(3, 11, MASTER), afterSwitchovers([0]), true],
+  ['a master that has rewritten its file after its promise', { ...UNMARKED, ...MASTER }, afterSwitchovers([0]), true],
+  [
+    'a master that may have written during five switchovers',
+    fileAt(3, 11, MASTER),
+    afterSwitchovers([0, 0, 0, 0, 0]),
+    true,
+  ],
   ['a server that has missed a loss and four switchovers', fileAt(3, 9), afterSwitchovers([1, 0, 0, 0, 0]), true],
   ['a server that has missed four switchovers and a loss', fileAt(3, 9), afterSwitchovers([0, 0, 0, 0, 1]), true],
   ['a server with data from before the switchovers', fileAt(2, 9), afterSwitchovers([0, 0, 0, 0]), true],
