@@ -1,4 +1,5 @@
 import { CERTIFICATE_IN_USE } from '../../contract/agent-status.js';
+import { CONDITION_LIST } from '../../contract/condition-definitions.js';
 import { INSTANCE } from '../../contract/names.js';
 import {
   agentVariableOf,
@@ -36,9 +37,9 @@ export function updateRisk(objects: readonly KubeObject[]): string | undefined {
 }
 
 /** Warns against a rolling update while a pod cannot start. A pod that is only restarting gets no warning. */
-export function* updateFindings({ found, pods }: ObservedObjects): Generator<Finding> {
-  const isStuck = pods.some((pod) => /^(without-node|waiting)$/.test(podProblem(pod, true)?.kind ?? ''));
-  const risk = isStuck && updateRisk([...found, ...pods.map((pod) => ({ ...pod, kind: 'Pod' }))]);
+export function* updateFindings(objects: ObservedObjects): Generator<Finding> {
+  const isStuck = objects.pods.some((pod) => /^(without-node|waiting)$/.test(podProblem(pod, true)?.kind ?? ''));
+  const risk = isStuck && riskOf(objects);
   if (!risk) return;
   const fix = `Repair the topology before you apply a change that replaces pods. See ${DEGRADED_UPDATE_GUIDE}`;
   yield { kind: 'warning', message: `${risk}.`, fix };
@@ -52,22 +53,38 @@ export function* updateFindings({ found, pods }: ObservedObjects): Generator<Fin
  * or class of the volumes. A new StatefulSet has only the new template, and adopts the running pods and all volumes.
  */
 export function withRollout(topology: string, findings: readonly Finding[], objects?: ObservedObjects): Finding[] {
-  const cause = findings.find(({ kind, fix }) => kind === 'error' && fix.includes('`'));
-  const sets = (objects?.found.filter(({ kind }) => kind === 'StatefulSet') ?? []) as Workload[];
-  const podOf = (name: string) => objects?.pods.find(({ metadata }) => metadata.name === name);
-  const isBlocked = (pod?: Pod) => pod === undefined || (!isReady(pod) && hasNeverStarted(pod));
+  const cause = findings.find(
+    ({ kind, fix, condition }) => kind === 'error' && fix.includes('`') && mayBlockStart(condition),
+  );
+  if (!cause || !objects) return [...findings];
+  const sets = objects.found.filter(({ kind }) => kind === 'StatefulSet') as Workload[];
+  const podOf = (name: string) => objects.pods.find(({ metadata }) => metadata.name === name);
+  // The deletion of a terminating pod would hang if its node is lost.
+  const isBlocked = (pod?: Pod) => !pod || (!isReady(pod) && !pod.metadata.deletionTimestamp && hasNeverStarted(pod));
   const stuck = sets.filter((set) => podNamesOf(set).map(podOf).some(isBlocked));
-  if (!cause || stuck.length === 0) return [...findings];
+  if (stuck.length === 0) return [...findings];
   const pods = stuck.flatMap(podNamesOf).filter((name) => podOf(name) && isBlocked(podOf(name)));
   const unbound = `kubectl get pvc -l ${INSTANCE}=${topology} -o jsonpath='{.items[?(@.status.phase=="Pending")].metadata.name}'`;
   const commands = [
+    // Nothing is deleted unless the manifests are there.
+    `kubectl apply --dry-run=client -f dist/${topology}/`,
     `kubectl delete statefulset ${stuck.map(({ metadata }) => metadata.name).join(' ')} --cascade=orphan`,
     ...(pods.length > 0 ? [`kubectl delete pod ${pods.join(' ')} --ignore-not-found`] : []),
     ...(cause.fix.includes('`persistence.storageClass`') ? [`${unbound} | xargs -r kubectl delete pvc`] : []),
     `kubectl apply -f dist/${topology}/`,
   ];
-  const fix = `${cause.fix}\nIf you change the topology, synthesize it, and replace the pods that have not started. Data is kept:\n${commands.join(' &&\n')}`;
+  const risk = riskOf(objects);
+  const steps = `${risk ? `${risk}. ` : ''}If you change the topology, synthesize it, and run these commands. They keep running pods and their volumes:`;
+  const fix = [cause.fix, steps, commands.join(' &&\n')].join('\n');
   return findings.map((finding) => (finding === cause ? { ...finding, fix } : finding));
+}
+
+function mayBlockStart(condition: string | undefined): boolean {
+  return condition === undefined || CONDITION_LIST.some(([type, { blocksStart }]) => type === condition && blocksStart);
+}
+
+function riskOf({ found, pods }: ObservedObjects): string | undefined {
+  return updateRisk([...found, ...pods.map((pod) => ({ ...pod, kind: 'Pod' }))]);
 }
 
 function podNamesOf({ metadata, spec }: Workload): string[] {

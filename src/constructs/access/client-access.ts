@@ -283,11 +283,11 @@ function isWorkload(target: BindableContainer | BindableWorkload): target is Bin
 
 /**
  * Puts the topology's variables before the application's, because Kubernetes expands `$(NAME)` only if `NAME` is defined
- * earlier. A variable that the application has overwritten counts as the application's.
+ * earlier. A variable that the application has overwritten with such a reference counts as the application's.
  */
 function moveToFront(workload: BindableWorkload, container: string, ours: readonly EnvVar[]): void {
   const rank = ({ name, value }: EnvVar) => {
-    const index = ours.findIndex((one) => one.name === name && one.value === value);
+    const index = ours.findIndex((one) => one.name === name && (one.value === value || !value?.includes('$(')));
     return index < 0 ? ours.length : index;
   };
   changeRenderedPod(ApiObject.of(workload), ({ spec: { containers = [], initContainers = [] } = {} }) => {

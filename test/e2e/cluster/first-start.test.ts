@@ -86,7 +86,7 @@ class User {
 
   /** Waits until all pods have the current settings, and verifies the topology. */
   async verify(): Promise<void> {
-    await this.topology.ready(within(120));
+    await (await this.topology.beside(manifestOf(this.keys))).ready(within(120));
     await this.shell.must(`kubectl rollout status statefulset/cache --timeout=${within(180)}s && cdkrs verify cache`);
   }
 }

@@ -20,19 +20,27 @@ const STATES = {
   ready: statusOf('True', LATE, true),
   'no longer ready': statusOf('False', LATE, false),
   'serving without its exporter': statusOf('False', EARLY, true),
+  terminating: statusOf('False', EARLY, false),
   missing: undefined,
 };
 type State = keyof typeof STATES;
 
 /** Returns the commands that follow a fix, while the pods are in these states. */
-function commandsFor(states: readonly State[], fix = 'Lower `memory`.'): string[] {
+function commandsFor(...args: Parameters<typeof adviceFor>): string[] {
+  return adviceFor(...args)
+    .split('\n')
+    .slice(2);
+}
+
+function adviceFor(states: readonly State[], fix = 'Lower `memory`.', condition?: string): string {
   const pods = states.flatMap((state, i) => {
-    const pod = { metadata: { name: `cache-${i}` }, spec: { containers: [{ name: 'redis' }] }, status: STATES[state] };
+    const metadata = { name: `cache-${i}`, deletionTimestamp: state === 'terminating' ? LATE : undefined };
+    const pod = { metadata, spec: { containers: [{ name: 'redis' }] }, status: STATES[state] };
     return state === 'missing' ? [] : [pod as Pod];
   });
   const objects = { inventory: [], unreadable: {}, found: objectsOf(''), pods };
-  const [finding] = withRollout('cache', [{ kind: 'error', message: '', fix }], objects);
-  return finding?.fix.split('\n').slice(2) ?? [];
+  const [finding] = withRollout('cache', [{ kind: 'error', message: '', fix, condition }], objects);
+  return finding?.fix ?? '';
 }
 
 describe('the advice to change a topology', () => {
@@ -42,9 +50,11 @@ describe('the advice to change a topology', () => {
     [['ready', 'unscheduled', 'no longer ready'], 'cache-1'],
     [['unscheduled', 'serving without its exporter', 'ready'], 'cache-0'],
     [['ready', 'ready', 'unscheduled'], 'cache-2'],
+    [['terminating', 'unscheduled', 'unscheduled'], 'cache-1 cache-2'],
     [['missing', 'missing', 'missing']],
   ])('deletes only the pods that have never served: %j', (states, deleted) => {
     expect(commandsFor(states)).toEqual([
+      'kubectl apply --dry-run=client -f dist/cache/ &&',
       'kubectl delete statefulset cache --cascade=orphan &&',
       ...(deleted ? [`kubectl delete pod ${deleted} --ignore-not-found &&`] : []),
       'kubectl apply -f dist/cache/',
@@ -53,6 +63,15 @@ describe('the advice to change a topology', () => {
 
   test('deletes nothing if all pods have served', () => {
     expect(commandsFor(['no longer ready', 'ready', 'serving without its exporter'])).toEqual([]);
+  });
+
+  test('names the outage that the change would cause', () => {
+    expect(adviceFor(['unscheduled', 'ready', 'ready'])).toContain('Writes would then fail until cache-2 is back');
+    expect(adviceFor(['ready', 'ready', 'unscheduled'])).not.toContain('fail');
+  });
+
+  test('is not added to a condition of a running server', () => {
+    expect(commandsFor(['ready', 'ready', 'unscheduled'], 'Raise `persistence.size`.', 'VolumeFull')).toEqual([]);
   });
 
   test('is not added to a fix that needs no change', () => {

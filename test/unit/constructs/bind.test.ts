@@ -77,6 +77,15 @@ describe('bind', () => {
     expect(names.slice(-2)).toEqual(['DATABASE', 'REDIS_URL']);
   });
 
+  test("keeps an overwritten password before the sidecar's URL", () => {
+    const { chart, cache } = setup();
+    const shop = deployment(chart);
+    cache.bind(shop, { sidecar: true, passwordInEnvironment: true });
+    shop.containers[0]?.env.addVariable('REDIS_PASSWORD', EnvValue.fromValue('other'));
+    const names = Object.keys(environment(manifest(chart, 'Deployment').spec.template.spec.containers[0]));
+    expect(names.slice(-2)).toEqual(['REDIS_PASSWORD', 'REDIS_URL']);
+  });
+
   test('accepts Pods and CronJobs', () => {
     const { chart, cache } = setup();
     cache.bind(new Pod(chart, 'pod', { containers: [{ image: IMAGE }] }));
