@@ -477,9 +477,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-ef2130fd
-      ConfigMap/application-agent-72b96488
-      ConfigMap/application-agent-f7c77795
+      ConfigMap/application-agent-cc813f0f
+      ConfigMap/application-agent-df815baa
+      ConfigMap/application-agent-a977967e
       ConfigMap/application-config-1d16edc0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -855,11 +855,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-ef2130fd
+                  name: application-agent-cc813f0f
               - configMap:
-                  name: application-agent-72b96488
+                  name: application-agent-df815baa
               - configMap:
-                  name: application-agent-f7c77795
+                  name: application-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288

@@ -628,15 +628,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-ef2130fd
-      ConfigMap/company-agent-72b96488
-      ConfigMap/company-agent-f7c77795
+      ConfigMap/company-agent-cc813f0f
+      ConfigMap/company-agent-df815baa
+      ConfigMap/company-agent-a977967e
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-1d16edc0
       ConfigMap/company-verify-65a0d37d
       ConfigMap/company-verify-efe8a775
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-858b31fa
+      Job.batch/company-verify-2dfd481f
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1042,11 +1042,11 @@ spec:
               - configMap:
                   name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-ef2130fd
+                  name: company-agent-cc813f0f
               - configMap:
-                  name: company-agent-72b96488
+                  name: company-agent-df815baa
               - configMap:
-                  name: company-agent-f7c77795
+                  name: company-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-858b31fa
+  name: company-verify-2dfd481f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-ab56657d
+        redis-sentinel.cdk8s.io/verifies: company-69a5a852
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

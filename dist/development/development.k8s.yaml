@@ -496,13 +496,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-ef2130fd
-      ConfigMap/development-agent-72b96488
-      ConfigMap/development-agent-f7c77795
+      ConfigMap/development-agent-cc813f0f
+      ConfigMap/development-agent-df815baa
+      ConfigMap/development-agent-a977967e
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-65a0d37d
       ConfigMap/development-verify-efe8a775
-      Job.batch/development-verify-903a3452
+      Job.batch/development-verify-18d6c183
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -879,11 +879,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-ef2130fd
+                  name: development-agent-cc813f0f
               - configMap:
-                  name: development-agent-72b96488
+                  name: development-agent-df815baa
               - configMap:
-                  name: development-agent-f7c77795
+                  name: development-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1125,7 +1125,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-903a3452
+  name: development-verify-18d6c183
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1138,7 +1138,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-79bd08a5
+        redis-sentinel.cdk8s.io/verifies: development-a352678f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

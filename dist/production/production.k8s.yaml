@@ -509,13 +509,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-ef2130fd
-      ConfigMap/production-agent-72b96488
-      ConfigMap/production-agent-f7c77795
+      ConfigMap/production-agent-cc813f0f
+      ConfigMap/production-agent-df815baa
+      ConfigMap/production-agent-a977967e
       ConfigMap/production-config-ebe9f1d9
       ConfigMap/production-verify-65a0d37d
       ConfigMap/production-verify-efe8a775
-      Job.batch/production-verify-bd331193
+      Job.batch/production-verify-f7e564c0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -892,11 +892,11 @@ spec:
               - configMap:
                   name: production-config-ebe9f1d9
               - configMap:
-                  name: production-agent-ef2130fd
+                  name: production-agent-cc813f0f
               - configMap:
-                  name: production-agent-72b96488
+                  name: production-agent-df815baa
               - configMap:
-                  name: production-agent-f7c77795
+                  name: production-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1148,7 +1148,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-bd331193
+  name: production-verify-f7e564c0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1161,7 +1161,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-86708b86
+        redis-sentinel.cdk8s.io/verifies: production-f3a0f3d6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -611,15 +611,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-ef2130fd
-      ConfigMap/quickstart-agent-72b96488
-      ConfigMap/quickstart-agent-f7c77795
+      ConfigMap/quickstart-agent-cc813f0f
+      ConfigMap/quickstart-agent-df815baa
+      ConfigMap/quickstart-agent-a977967e
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-d37df903
       ConfigMap/quickstart-verify-65a0d37d
       ConfigMap/quickstart-verify-efe8a775
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-17468479
+      Job.batch/quickstart-verify-306c2fdb
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -999,11 +999,11 @@ spec:
               - configMap:
                   name: quickstart-config-d37df903
               - configMap:
-                  name: quickstart-agent-ef2130fd
+                  name: quickstart-agent-cc813f0f
               - configMap:
-                  name: quickstart-agent-72b96488
+                  name: quickstart-agent-df815baa
               - configMap:
-                  name: quickstart-agent-f7c77795
+                  name: quickstart-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1270,7 +1270,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-17468479
+  name: quickstart-verify-306c2fdb
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1283,7 +1283,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-4ee3da42
+        redis-sentinel.cdk8s.io/verifies: quickstart-08b03ba1
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

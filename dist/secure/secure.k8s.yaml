@@ -546,13 +546,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-ef2130fd
-      ConfigMap/secure-agent-72b96488
-      ConfigMap/secure-agent-f7c77795
+      ConfigMap/secure-agent-cc813f0f
+      ConfigMap/secure-agent-df815baa
+      ConfigMap/secure-agent-a977967e
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-65a0d37d
       ConfigMap/secure-verify-efe8a775
-      Job.batch/secure-verify-b9f7060a
+      Job.batch/secure-verify-822c6287
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1014,11 +1014,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-ef2130fd
+                  name: secure-agent-cc813f0f
               - configMap:
-                  name: secure-agent-72b96488
+                  name: secure-agent-df815baa
               - configMap:
-                  name: secure-agent-f7c77795
+                  name: secure-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1302,7 +1302,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-b9f7060a
+  name: secure-verify-822c6287
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1315,7 +1315,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-5439de7c
+        redis-sentinel.cdk8s.io/verifies: secure-22c76946
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -475,9 +475,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-ef2130fd
-      ConfigMap/shard-a-agent-72b96488
-      ConfigMap/shard-a-agent-f7c77795
+      ConfigMap/shard-a-agent-cc813f0f
+      ConfigMap/shard-a-agent-df815baa
+      ConfigMap/shard-a-agent-a977967e
       ConfigMap/shard-a-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -852,11 +852,11 @@ spec:
               - configMap:
                   name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-ef2130fd
+                  name: shard-a-agent-cc813f0f
               - configMap:
-                  name: shard-a-agent-72b96488
+                  name: shard-a-agent-df815baa
               - configMap:
-                  name: shard-a-agent-f7c77795
+                  name: shard-a-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -1489,9 +1489,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-ef2130fd
-      ConfigMap/shard-b-agent-72b96488
-      ConfigMap/shard-b-agent-f7c77795
+      ConfigMap/shard-b-agent-cc813f0f
+      ConfigMap/shard-b-agent-df815baa
+      ConfigMap/shard-b-agent-a977967e
       ConfigMap/shard-b-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1866,11 +1866,11 @@ spec:
               - configMap:
                   name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-ef2130fd
+                  name: shard-b-agent-cc813f0f
               - configMap:
-                  name: shard-b-agent-72b96488
+                  name: shard-b-agent-df815baa
               - configMap:
-                  name: shard-b-agent-f7c77795
+                  name: shard-b-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288
@@ -2503,9 +2503,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-ef2130fd
-      ConfigMap/shard-c-agent-72b96488
-      ConfigMap/shard-c-agent-f7c77795
+      ConfigMap/shard-c-agent-cc813f0f
+      ConfigMap/shard-c-agent-df815baa
+      ConfigMap/shard-c-agent-a977967e
       ConfigMap/shard-c-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2880,11 +2880,11 @@ spec:
               - configMap:
                   name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-ef2130fd
+                  name: shard-c-agent-cc813f0f
               - configMap:
-                  name: shard-c-agent-72b96488
+                  name: shard-c-agent-df815baa
               - configMap:
-                  name: shard-c-agent-f7c77795
+                  name: shard-c-agent-a977967e
         - name: auth
           secret:
             defaultMode: 288

@@ -169,6 +169,36 @@ it.for<[string, RedisSentinelProps, 'master' | 'replica']>([
   expect(await reportedCopies(rehearsal)).toEqual([]);
 });
 
+/** Makes a master's agent stall once its server has promised, and has paused its writes. */
+const STALLS_AFTER_PROMISE = {
+  source: 'storage/data-guard.ts',
+  from: 'const { position } = joinedWith;',
+  to: "const { position } = joinedWith; if (position.wasMaster && position.stream) process.kill(process.pid, 'SIGSTOP');",
+};
+
+it('reports the copy of a master that has written after its switchover, and rewritten its AOF', LONG, async () => {
+  const props = { writeSafety: { minReplicasToWrite: 0 } };
+  const { rehearsal, master, replica } = await started(props, await patchedAgent(STALLS_AFTER_PROMISE));
+  const { view } = rehearsal;
+  const switching = switchOver(rehearsal, master, replica).catch(() => {});
+  await rehearsal.until(async () => (await view.info(replica)).role === 'master', 'no promotion');
+  await view.redis(master, 'CLIENT', 'UNPAUSE');
+  expect(await view.redis(master, 'SET', 'lost', 'acknowledged')).toBe('OK');
+  const rewrites = async () => Number((await view.info(master)).aof_rewrites);
+  const before = await rewrites();
+  await view.redis(master, 'BGREWRITEAOF');
+  await rehearsal.until(
+    async () => (await rewrites()) > before && (await view.info(master)).aof_rewrite_in_progress === '0',
+    'no rewrite',
+  );
+  const isLabelled = () => {
+    rehearsal.signalAgent(master, 'SIGCONT');
+    return timesLogged(rehearsal, master, 'folder=') > 0;
+  };
+  await Promise.all([rehearsal.until(isLabelled, 'no copy is labelled'), switching]);
+  expect(await Promise.all(keptFolders(rehearsal).map(keysInKept))).toEqual([101]);
+});
+
 /** Writes 100 keys that only the master and `replica` receive. */
 async function writeWithout(rehearsal: Rehearsal, master: string, replica: string, lagging: string): Promise<void> {
   rehearsal.freeze(lagging);

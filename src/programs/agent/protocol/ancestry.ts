@@ -17,7 +17,7 @@ export interface HeldData {
   readonly streamId?: string;
   /** The offset after which the data has no writes, or only those that a failover may lose. Undefined if it is unknown. */
   readonly neededOffset?: number;
-  /** Whether the server has joined a later term that had all of this data. */
+  /** Whether the server has been seen as a replica, with no more data than a later term began with. */
   readonly isSealed?: boolean;
 }
 

@@ -108,9 +108,8 @@ export class DataGuard {
     if (!joinedWith || joinedWith.position.epoch === 0) return;
     const { position } = joinedWith;
     if (position.stream && !this.isInherited(before.term, position, withAncestry(observed, term)))
-      return this.holdAllWrites();
-    if (position.stream && this.note?.term.epoch === position.epoch) this.note = { ...this.note, isSealed: true };
-    if ((await held.currentVersion()) !== (await held.heldVersion())) await this.refresh();
+      await this.holdAllWrites();
+    else if ((await held.currentVersion()) !== (await held.heldVersion())) await this.refresh();
   }
 
   /** Catches up with a rewrite or a resync since the last check. If that fails, the earlier files stay held. */

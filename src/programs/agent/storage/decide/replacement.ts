@@ -1,6 +1,6 @@
 // Describes the data in a server's files, and compares replaced files with the data that has replaced them.
 
-import { isInherited } from '../../protocol/ancestry.js';
+import { forkOffset, isInherited } from '../../protocol/ancestry.js';
 import { storedPosition } from '../../protocol/local-position.js';
 import type { EpochRecord, Term } from '../../protocol/state.js';
 import type { ObservedState, ServerInfo, VolumeData } from '../../state/observed-state.js';
@@ -60,7 +60,11 @@ export function describeMemory(
   const { id: incarnation, load } = observed.incarnation?.record ?? {};
   const live = { epoch: term.epoch, id: info.replicationId, offset: info.streamOffset ?? 0 };
   const synced = info.role === 'master' || info.streamOffset !== undefined ? live : before?.stream;
-  if (!hasCurrentData(observed, record, info)) return { term: unknownTerm(record), ...before, stream: synced };
+  if (!hasCurrentData(observed, record, info)) {
+    const fork = forkOffset(withAncestry(observed, term) ?? term, info.replicationId);
+    const isSealed = info.role === 'replica' && fork < Infinity && (info.streamOffset ?? Infinity) <= fork;
+    return { term: unknownTerm(record), ...before, stream: synced, ...(isSealed && { isSealed }) };
+  }
   const stream = synced ?? live;
   // A feeder records its import as unfinished before it replaces a complete copy.
   const wasComplete = before !== undefined && before.stream?.id === stream.id && !before.isExpendable;
