@@ -164,12 +164,12 @@ export function withTargetFlags({ context, namespace }: KubectlProps, line: stri
 }
 
 /**
- * Prefixes a suggested command with `npx` if this CLI was started through npx, and so may not be in the user's `PATH`.
+ * Prefixes this CLI's commands in a text with `npx` if it was started through npx, and so may not be in the user's `PATH`.
  */
-export function asInvoked(command: string): string {
+export function asInvoked(text: string): string {
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;
   const isNpx = event === 'npx' && /^["']?(cdk8s-redis-sentinel|cdkrs)\b/.test(script);
-  return isNpx && command.startsWith('cdk8s-redis-sentinel ') ? `npx ${command}` : command;
+  return isNpx ? text.replace(/(?<=^|[Rr]un |: )(?=(cdk8s-redis-sentinel|cdkrs) )/g, 'npx ') : text;
 }
 
 /** Quotes a word for a shell if it contains special characters. */

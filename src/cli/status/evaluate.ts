@@ -162,7 +162,10 @@ function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
   const all = ({ servers, sentinels }: TopologyStatus['plan']) => [...servers, ...sentinels];
   return agents.map(({ pod, known }) => {
     if (!first || all(known.plan).join() === all(first).join()) return { pod, known };
-    const translations = new Map(all(known.plan).map((address, place) => [address, all(first)[place] ?? address]));
+    // The lists have different lengths while the number of servers changes.
+    const pairsOf = (list: 'servers' | 'sentinels') =>
+      known.plan[list].map((address, ordinal) => [address, first[list][ordinal] ?? address] as const);
+    const translations = new Map([...pairsOf('servers'), ...pairsOf('sentinels')]);
     return { pod, known: renamed(known, translations) };
   });
 }

@@ -1,5 +1,6 @@
 import { alignColumns } from '../../contract/table.js';
 import { memoryText, percentText } from '../../contract/workload.js';
+import { asInvoked } from '../shared/kubectl.js';
 import { colored } from '../shared/terminal.js';
 import type { Evaluation, Finding, PasswordRow, SentinelRow, ServerRow, WorkloadRow } from './evaluation.js';
 import { isReceiving } from './transfer.js';
@@ -28,7 +29,7 @@ export function findingLines({ kind, message, fix, runbook }: Finding, evidence:
     '',
     `${colored(kind === 'error' ? 'red' : 'yellow', kind)}  ${message}`,
     ...evidence.map((line) => `  ${line}`),
-    `  to fix: ${fix.replaceAll('\n', '\n    ')}`,
+    `  to fix: ${asInvoked(fix).replaceAll('\n', '\n    ')}`,
     ...(runbook === undefined ? [] : [`  see ${runbook}`]),
   ];
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 import { expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
+import { isRolledOut, podSpecsIn, type Workload } from '../../../src/cli/shared/kubernetes.js';
 import type { Evaluation } from '../../../src/cli/status/evaluation.js';
 import { IMAGES } from '../../../src/contract/versions/images.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
@@ -86,8 +86,19 @@ class User {
 
   /** Waits until all pods have the current settings, and verifies the topology. */
   async verify(): Promise<void> {
+    const { kubectl } = this.topology;
     await (await this.topology.beside(manifestOf(this.keys))).ready(within(120));
-    await this.shell.must(`kubectl rollout status statefulset/cache --timeout=${within(180)}s && cdkrs verify cache`);
+    // `kubectl rollout status` does not wait for the pods that a new StatefulSet has adopted.
+    await until(
+      'the rolling update',
+      within(180),
+      async () => {
+        const sets = (await kubectl.list('statefulsets')) as unknown as Workload[];
+        return sets.every((set) => isRolledOut(set, 'ready')) || new Pending('old pods remain');
+      },
+      2000,
+    );
+    await this.shell.must('cdkrs verify cache');
   }
 }
 

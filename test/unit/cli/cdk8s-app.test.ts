@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
+import { findingLines } from '../../../src/cli/status/table.js';
 import { objectsOf } from './diff/topologies.js';
 import { FakeKubectl } from './support/fake-kubectl.js';
 import { json } from './support/observed-cluster.js';
@@ -31,6 +32,16 @@ describe('in a cdk8s app', () => {
     const answers = { 'get --ignore-not-found': { out: json(service) }, 'get ': { out: json({ items: [] }) } };
     const { stdout } = await new FakeKubectl(answers, APP).run('status', operand);
     expect(stdout).toContain('kubectl apply -f dist/\n');
+  });
+
+  test.each([
+    ['cdk8s-redis-sentinel prune cache', 'npx cdk8s-redis-sentinel prune cache'],
+    ['Raise the size, and run cdkrs resize cache', 'Raise the size, and run npx cdkrs resize cache'],
+  ])('status prints the fix "%s" with npx if it was started that way', (fix, printed) => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('npm_lifecycle_event', 'npx');
+    vi.stubEnv('npm_lifecycle_script', 'cdkrs');
+    expect(findingLines({ kind: 'warning', message: '', fix })).toContain(`  to fix: ${printed}`);
   });
 
   test('diff advises applying dist/', async () => {

@@ -364,6 +364,15 @@ test("a server's own agent takes precedence over the other agents", () => {
   expect(servers[1]).toMatchObject({ role: 'replica' });
 });
 
+test('an added master is not mistaken for an old server while the servers are scaled up', () => {
+  const added = ['10.0.9.4', '10.0.9.5'];
+  const own = known(2, { servers: { 2: { master: added[0] } } });
+  const addresses = [...own.plan.servers, ...added];
+  const updated = { ...own, plan: { ...own.plan, servers: addresses, sentinels: addresses } };
+  const { findings } = evaluate(observed({ agents: { 2: { known: updated } } }));
+  expect(findings[0]?.message).toBe('Replica cache-2 replicates from 10.0.9.4 instead of cache-0.');
+});
+
 test('separate Sentinels are listed by their own pod names', () => {
   const sentinels = ['10.0.1.1', '10.0.1.2', '10.0.1.3'];
   const { pods, sets, topology } = observed();
