@@ -144,7 +144,7 @@ test('with `all`, tries to install the optional tools and continues if that fail
   fakeInstaller('apt-cache', '');
   const { status, calls } = run({}, ['all']);
   expect(status).toBe(0);
-  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(18);
+  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(19);
 });
 
 test("with `all`, installs the compiler and the headers that Spin needs for the protocol's model", () => {

@@ -7,9 +7,9 @@ import type { Files } from '../../../../support/agent/faulty-disk.js';
 export const DUMP = Buffer.concat(emptyDump()).toString('latin1');
 
 /** Returns the text of a mark of epoch 3. */
-export function markAt(offset: number): string {
+export function markAt(offset: number, id?: string): string {
   const encode = (word: string) => `$${word.length}\r\n${word}\r\n`;
-  return markCommands({ epoch: 3, offset })
+  return markCommands({ epoch: 3, offset, id })
     .map((words) => `*${words.length}\r\n${words.map(encode).join('')}`)
     .join('');
 }
@@ -23,7 +23,7 @@ export function aofWith(commands: string, folder = 'appendonlydir'): Files {
 }
 
 /** Inspects a volume as a starting agent does. */
-export async function inspect(dataDir: string, hasSnapshots = false) {
+export async function inspect(dataDir: string, hasSnapshots = false, id?: string) {
   const volume = new DataDirectory(dataDir, true, hasSnapshots);
-  return { volume, data: (await volume.inspect('', undefined)).data };
+  return { volume, data: (await volume.inspect('', undefined, id)).data };
 }

@@ -11,6 +11,9 @@ import { checkEveryFault } from '../../../../support/agent/faulty-disk.js';
 import { recordOf } from '../../../../support/agent/protocol.js';
 import { aofWith, DUMP, inspect, markAt } from './files.js';
 
+/** The ID of the data set. A salvage resumes only at marks that have it. */
+const ID = 'k3f9q2';
+
 async function prepareStart(dataDir: string): Promise<void> {
   const { volume, data } = await inspect(dataDir);
   await volume.prepareStart(data);
@@ -67,16 +70,16 @@ describe('with an error or a power failure at any file call', { timeout: 60_000 
 
   it('a salvage leaves the damaged or the salvaged files', () =>
     checkEveryFault(
-      aofWith(`${markAt(10)}damage${markAt(20)}`),
+      aofWith(`${markAt(10, ID)}damage${markAt(20, ID)}`),
       async (dir) => {
-        const { volume, data } = await inspect(dir);
-        const plan = await planSalvage({ format: 'append-only', path: volume.aofDir }, undefined, false);
+        const { volume, data } = await inspect(dir, false, ID);
+        const plan = await planSalvage({ format: 'append-only', path: volume.aofDir }, ID, false);
         await stageFiles(dir, plan.write);
         await useStagedFiles(dir, data, 1);
         await volume.prepareStart(data);
       },
       async (dir, isDone) =>
-        expect((await inspect(dir)).data).toMatchObject({
+        expect((await inspect(dir, false, ID)).data).toMatchObject({
           position: { offset: 20 },
           ...(isDone && { there: true, fault: undefined }),
         }),
