@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { evaluationText } from '../../../src/cli/status/table.js';
-import { parseAgentStatus } from '../../../src/contract/agent-status.js';
+import { parseAgentStatus, type TopologyStatus } from '../../../src/contract/agent-status.js';
 import type { Verdict } from '../../../src/contract/verification.js';
 import type { WorkloadStatus } from '../../../src/contract/workload.js';
 import { WORKLOAD } from '../../support/agent/workload.js';
@@ -366,10 +366,10 @@ test("a server's own agent takes precedence over the other agents", () => {
 
 test('an added master is not mistaken for an old server while the servers are scaled up', () => {
   const added = ['10.0.9.4', '10.0.9.5'];
-  const own = known(2, { servers: { 2: { master: added[0] } } });
+  const own = statusOf(2, { servers: { 2: { master: added[0] } } }).known as TopologyStatus;
   const addresses = [...own.plan.servers, ...added];
   const updated = { ...own, plan: { ...own.plan, servers: addresses, sentinels: addresses } };
-  const { findings } = evaluate(observed({ agents: { 2: { known: updated } } }));
+  const { findings } = evaluate(observed({ agents: { 2: { known: updated as never } } }));
   expect(findings[0]?.message).toBe('Replica cache-2 replicates from 10.0.9.4 instead of cache-0.');
 });
 
