@@ -87,13 +87,20 @@ it.each<[string, RedisSentinelProps]>([
 
 /** Starts a cache that cannot defragment, and fragments its memory until the agent has lowered `maxmemory`. */
 async function fragmentedCache() {
-  const props = { ...CACHE, memory: Size.mebibytes(128), redisConfig: { activedefrag: false } };
+  const props: RedisSentinelProps = {
+    ...CACHE,
+    memory: Size.mebibytes(128),
+    // LRU would evict the oldest values together. That frees their pages, and the agent then restores maxmemory.
+    maxmemoryPolicy: 'allkeys-random',
+    redisConfig: { activedefrag: false },
+  };
   const { rehearsal, master } = await healthyRehearsal(props, { enforceLimits: canEnforceLimits() });
   const normal = await maxmemoryOf(rehearsal, master);
-  // Each round leaves a tenth of its values, which keep their pages in use. Together, the pages would exceed the limit.
+  // Each round leaves a tenth of its values, which keep their pages in use.
   for (const bytes of [200, 300, 400, 500, 700, 1200]) {
     await forEachKey(rehearsal, master, bytes, 30, "redis.pcall('SET', key, value)");
-    if (bytes < 1200) await forEachKey(rehearsal, master, bytes, 30, "if i % 10 > 0 then redis.call('DEL', key) end");
+    if ((await maxmemoryOf(rehearsal, master)) < normal) break;
+    await forEachKey(rehearsal, master, bytes, 30, "if i % 10 > 0 then redis.call('DEL', key) end");
   }
   expect(await maxmemoryOf(rehearsal, master)).toBeLessThan(normal);
   const untilRestored = () =>
