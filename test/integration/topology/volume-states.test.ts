@@ -1,7 +1,7 @@
 // @module-tag long
 // Starts real servers from volumes in random states, and follows the advice of `status` and `recover`. One pod may return
-// only after the recovery. VOLUME_SEEDS, REVERSED_SEEDS and COVERED_SEEDS select the cases for the real agent and for two
-// broken ones, such as `1-150` or `7,12`.
+// only after the recovery. VOLUME_SEEDS and SLOW_SEEDS select the cases for the real agent, with a fast and a slow disk.
+// REVERSED_SEEDS and COVERED_SEEDS select those for two broken agents. Their values are like `1-150` or `7,12`.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -58,7 +58,14 @@ const BROKEN_AGENTS = {
     { source: 'storage/data-guard.ts', from: 'const covered =', to: 'const covered = true ||' },
   ],
 };
-type AgentKind = 'real' | keyof typeof BROKEN_AGENTS;
+/** Delays every change to a read-only phase, during which the pod still has its old phase. */
+const SLOW_DISK = {
+  source: 'receiving/incarnation.ts',
+  from: 'writeIncarnation(this.context.settings.dataDir, record).then(',
+  to: `new Promise((resolve) => setTimeout(resolve, record.phase === 'receiving' ? 2500 : 0))
+    .then(() => writeIncarnation(this.context.settings.dataDir, record)).then(`,
+};
+type AgentKind = 'real' | 'slow' | keyof typeof BROKEN_AGENTS;
 
 /** At most one volume is foreign or discarded. Two would be the majority, and so define the topology's data. */
 function drawCase(seed: number, agent: AgentKind) {
@@ -137,7 +144,8 @@ async function recover(rehearsal: Rehearsal, { kind, states, agent, late }: Volu
     const { status, stdout, stderr } = await run(...override, ...(kind === 'active' ? [] : ['--writable']));
     if (status === 0) return /elected with \d+ keys, as announced/.test(stdout);
     if (late && stderr.includes('Start the other pods')) return undefined;
-    if (agent === 'real') expect(stderr).toMatch(/Nothing was done|run the command again|run 'cdkrs recover'/i);
+    if (!(agent in BROKEN_AGENTS))
+      expect(stderr).toMatch(/Nothing was done|run the command again|run 'cdkrs recover'/i);
     const [, advised, state] = /(?:different topologies|lost for good).*--use (\S+) --state (\w+)/.exec(stderr) ?? [];
     // Only the operator can tell which of two topologies is the right one.
     const own = pods.find((pod) => OWN.includes(states[rehearsal.servers.indexOf(pod)] ?? 'empty'));
@@ -252,9 +260,11 @@ async function check(rehearsal: Rehearsal, volumes: PreparedVolumes, one: Volume
   return `${isRecovered ? 'recovered' : 'elected'}, ${outcomes.join(', ') || 'all writes served'}`;
 }
 
-const { VOLUME_SEEDS = '1-6', REVERSED_SEEDS = '1-2', COVERED_SEEDS = '3-4', FAILED_LOGS } = process.env;
+const { VOLUME_SEEDS = '1-6', SLOW_SEEDS = '1', REVERSED_SEEDS = '1-2', COVERED_SEEDS = '3-4' } = process.env;
+const { FAILED_LOGS } = process.env;
 const CASES = [
   ...seedsIn(VOLUME_SEEDS).map((seed) => drawCase(seed, 'real')),
+  ...seedsIn(SLOW_SEEDS).map((seed) => drawCase(seed, 'slow')),
   ...seedsIn(REVERSED_SEEDS).map((seed) => drawCase(seed, 'reversed')),
   ...seedsIn(COVERED_SEEDS).map((seed) => drawCase(seed, 'covered')),
 ];
@@ -262,6 +272,7 @@ const CASES = [
 it('serves each write, or keeps and reports a copy with it', { timeout: 120_000 + CASES.length * 30_000 }, async () => {
   const agents = {
     real: '',
+    slow: SLOW_SEEDS && (await patchedAgent(SLOW_DISK)),
     reversed: REVERSED_SEEDS && (await patchedAgent(BROKEN_AGENTS.reversed)),
     covered: COVERED_SEEDS && (await patchedAgent(...BROKEN_AGENTS.covered)),
   };

@@ -46,8 +46,15 @@ export function writesIn(state: PreparedState): Values {
     : WRITES[state];
 }
 
-/** The most writes of 130 bytes that the 4 KiB of damage touch. */
+/** The most writes of 130 bytes that the damage costs. */
 export const DAMAGED_WRITES = 33;
+
+/** A salvage drops all writes from the damage to the next mark, and the prepared writes may have no mark between them. */
+function damageLastWrites(file: string): void {
+  const content = readFileSync(file);
+  const lastWrite = content.lastIndexOf('own');
+  writeFileSync(file, content.fill(0, lastWrite - 3800, lastWrite - 300));
+}
 
 const SOURCE = 'the-source';
 
@@ -69,7 +76,7 @@ export class PreparedVolumes {
     cpSync(join(this.folder, kind, saved, pod), onVolume(rehearsal, pod), { recursive: true });
     const file = appendOnlyFile(rehearsal, pod, 'incr');
     if (state === 'torn') appendFileSync(file, '*3\r\n$3\r\nSE');
-    if (state === 'damaged') writeFileSync(file, readFileSync(file).fill(0, 40_960, 45_056));
+    if (state === 'damaged') damageLastWrites(file);
   }
 
   private async prepareOwn(kind: TopologyKind): Promise<void> {

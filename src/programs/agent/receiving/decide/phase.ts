@@ -191,17 +191,21 @@ function isOwnServer(observed: ReceivingState, ordinal: number): boolean {
  * another topology, or be copied from a peer whose volume was.
  */
 export function adoptLeaderRecord(observed: ReceivingState): Step<undefined> {
-  const { incarnation, epochRecord, data } = observed;
+  const { incarnation } = observed;
   const leader = peerReports(observed).find(({ isLeading }) => isLeading);
   const [own, record] = [incarnation.record, leader && incarnation.peers.get(leader.address)?.record];
-  const isBlank = !data.there && epochRecord !== undefined && epochRecord.term.master === undefined;
   const noAction = idle(undefined, 'the volume keeps its record');
-  if (!isBlank || incarnation.isSaving || !own?.id || !record?.id || own.id === record.id) return noAction;
+  if (!isBlank(observed) || incarnation.isSaving || !own?.id || !record?.id || own.id === record.id) return noAction;
   if (isRestoring(own) || isRestoring(record)) return noAction;
   if (record.phase === 'active') return own.phase === 'active' ? noAction : save(record, 'joining-the-master');
   // A promotion spreads by its own rules, once the IDs are equal.
   const writer = record.phase === 'receiving' ? record.writer : undefined;
   return save({ phase: 'receiving', id: record.id, load: record.load, writer, hasReceived: true }, 'joining-the-head');
+}
+
+/** Whether the volume has no data, and has not joined a master or a head yet. */
+export function isBlank({ data, epochRecord }: ObservedState): boolean {
+  return !data.there && epochRecord !== undefined && epochRecord.term.master === undefined;
 }
 
 function wait(why: string): Step<undefined> {

@@ -13,6 +13,7 @@ import {
   decidePhase,
   expectsToReceive,
   isAttached,
+  isBlank,
   isPromotionFinal,
   type ReceivingState,
   save,
@@ -58,11 +59,14 @@ export function decideReceiving(
   return { feederOrder, feederLostAt: round.add('feeder', watchFeeder(observed, memory.feederLostAt)) };
 }
 
-/** Whether the pod must first learn from its peers whether the topology is waiting for data. */
-export function isPhaseUndecided({ incarnation }: ObservedState): boolean {
-  return (
-    incarnation !== undefined && (incarnation.record?.phase ?? 'new') === 'new' && expectsToReceive({ incarnation })
-  );
+/**
+ * Whether the pod must first learn from its peers whether the topology is waiting for data. A blank volume also waits
+ * until it has stored the head's phase. With its old phase, it would depose the head, and so block a promotion for good.
+ */
+export function isPhaseUndecided(observed: ObservedState): boolean {
+  const { incarnation } = observed;
+  if (!incarnation || !expectsToReceive({ incarnation })) return false;
+  return (incarnation.record?.phase ?? 'new') === 'new' || (incarnation.isSaving && isBlank(observed));
 }
 
 function whileSaving(observed: ReceivingState): ReceivingState {
