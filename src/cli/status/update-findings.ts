@@ -69,7 +69,7 @@ export function withRollout(topology: string, findings: readonly Finding[], obje
     // Nothing is deleted unless the manifests are there.
     `kubectl apply --dry-run=client -f dist/${topology}/`,
     `kubectl delete statefulset ${stuck.map(({ metadata }) => metadata.name).join(' ')} --cascade=orphan`,
-    ...(pods.length > 0 ? [`kubectl delete pod ${pods.join(' ')} --ignore-not-found`] : []),
+    ...(pods.length > 0 ? [deleteUnlessReady(pods)] : []),
     ...(cause.fix.includes('`persistence.storageClass`') ? [`${unbound} | xargs -r kubectl delete pvc`] : []),
     `kubectl apply -f dist/${topology}/`,
   ];
@@ -77,6 +77,12 @@ export function withRollout(topology: string, findings: readonly Finding[], obje
   const steps = `${risk ? `${risk}. ` : ''}If you change the topology, synthesize it, and run these commands. They keep running pods and their volumes:`;
   const fix = [cause.fix, steps, commands.join(' &&\n')].join('\n');
   return findings.map((finding) => (finding === cause ? { ...finding, fix } : finding));
+}
+
+/** The user may run the command late or twice. It must then not restart all servers at once. */
+function deleteUnlessReady(pods: readonly string[]): string {
+  const unready = `awk '{ split($2, ready, "/") } ready[1] < ready[2] { print $1 }'`;
+  return `kubectl get pod ${pods.join(' ')} --ignore-not-found --no-headers | ${unready} | xargs -r kubectl delete pod`;
 }
 
 function mayBlockStart(condition: string | undefined): boolean {

@@ -77,11 +77,13 @@ class User {
   }
 
   /** Changes the keys that the advice names, and runs its commands. Without any, it only applies the change. */
-  async follow(problem: RegExp, named: string, changes: object): Promise<void> {
+  async follow(problem: RegExp, named: string, changes: object): Promise<string> {
     const advice = await this.adviceFor(problem);
     expect(advice).toContain(named);
     await this.synthesize(changes);
-    await this.shell.must(commandsIn(advice).join('\n') || 'kubectl apply -f dist/cache');
+    const commands = commandsIn(advice).join('\n') || 'kubectl apply -f dist/cache';
+    await this.shell.must(commands);
+    return commands;
   }
 
   /** Waits until all pods have the current settings, and verifies the topology. */
@@ -152,8 +154,13 @@ it.each<[string, object, RegExp, string, object]>([
 ])('the advice for %s starts the topology', async (name, mistake, problem, named, changes) => {
   const user = await User.create(name.toLowerCase().replaceAll(/\W/g, '').slice(-24));
   await user.deploy(mistake);
-  await user.follow(problem, named, changes);
+  const commands = await user.follow(problem, named, changes);
   await user.verify();
+
+  const podIds = () => user.shell.must("kubectl get pod cache-0 cache-1 cache-2 -o jsonpath='{..metadata.uid}'");
+  const before = await podIds();
+  await user.shell.must(commands);
+  expect(await podIds(), 'the pods after a second run of the commands').toBe(before);
 });
 
 it.each([

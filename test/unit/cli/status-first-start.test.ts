@@ -56,7 +56,7 @@ describe('the advice to change a topology', () => {
     expect(commandsFor(states)).toEqual([
       'kubectl apply --dry-run=client -f dist/cache/ &&',
       'kubectl delete statefulset cache --cascade=orphan &&',
-      ...(deleted ? [`kubectl delete pod ${deleted} --ignore-not-found &&`] : []),
+      ...(deleted ? [expect.stringMatching(`^kubectl get pod ${deleted} --.* kubectl delete pod &&$`)] : []),
       'kubectl apply -f dist/cache/',
     ]);
   });
