@@ -477,9 +477,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-cc813f0f
-      ConfigMap/application-agent-df815baa
-      ConfigMap/application-agent-a977967e
+      ConfigMap/application-agent-be164e29
+      ConfigMap/application-agent-8160bc60
+      ConfigMap/application-agent-6e5f33b3
       ConfigMap/application-config-1d16edc0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -855,11 +855,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-cc813f0f
+                  name: application-agent-be164e29
               - configMap:
-                  name: application-agent-df815baa
+                  name: application-agent-8160bc60
               - configMap:
-                  name: application-agent-a977967e
+                  name: application-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288

@@ -628,15 +628,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-cc813f0f
-      ConfigMap/company-agent-df815baa
-      ConfigMap/company-agent-a977967e
+      ConfigMap/company-agent-be164e29
+      ConfigMap/company-agent-8160bc60
+      ConfigMap/company-agent-6e5f33b3
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-1d16edc0
       ConfigMap/company-verify-65a0d37d
       ConfigMap/company-verify-efe8a775
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-2dfd481f
+      Job.batch/company-verify-4e76a29a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1042,11 +1042,11 @@ spec:
               - configMap:
                   name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-cc813f0f
+                  name: company-agent-be164e29
               - configMap:
-                  name: company-agent-df815baa
+                  name: company-agent-8160bc60
               - configMap:
-                  name: company-agent-a977967e
+                  name: company-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-2dfd481f
+  name: company-verify-4e76a29a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-69a5a852
+        redis-sentinel.cdk8s.io/verifies: company-80be37ce
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

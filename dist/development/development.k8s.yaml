@@ -496,13 +496,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-cc813f0f
-      ConfigMap/development-agent-df815baa
-      ConfigMap/development-agent-a977967e
+      ConfigMap/development-agent-be164e29
+      ConfigMap/development-agent-8160bc60
+      ConfigMap/development-agent-6e5f33b3
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-65a0d37d
       ConfigMap/development-verify-efe8a775
-      Job.batch/development-verify-18d6c183
+      Job.batch/development-verify-79a3b64c
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -879,11 +879,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-cc813f0f
+                  name: development-agent-be164e29
               - configMap:
-                  name: development-agent-df815baa
+                  name: development-agent-8160bc60
               - configMap:
-                  name: development-agent-a977967e
+                  name: development-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -1125,7 +1125,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-18d6c183
+  name: development-verify-79a3b64c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1138,7 +1138,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-a352678f
+        redis-sentinel.cdk8s.io/verifies: development-0d55e838
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

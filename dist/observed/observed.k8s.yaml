@@ -553,14 +553,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-cc813f0f
-      ConfigMap/observed-agent-df815baa
-      ConfigMap/observed-agent-a977967e
+      ConfigMap/observed-agent-be164e29
+      ConfigMap/observed-agent-8160bc60
+      ConfigMap/observed-agent-6e5f33b3
       ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-65a0d37d
       ConfigMap/observed-verify-efe8a775
-      Job.batch/observed-verify-aa408ef1
+      Job.batch/observed-verify-fccac9ae
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -984,11 +984,11 @@ spec:
               - configMap:
                   name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-cc813f0f
+                  name: observed-agent-be164e29
               - configMap:
-                  name: observed-agent-df815baa
+                  name: observed-agent-8160bc60
               - configMap:
-                  name: observed-agent-a977967e
+                  name: observed-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -4716,7 +4716,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-aa408ef1
+  name: observed-verify-fccac9ae
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4729,7 +4729,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-1588af3f observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-398b9b64 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -546,13 +546,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-cc813f0f
-      ConfigMap/secure-agent-df815baa
-      ConfigMap/secure-agent-a977967e
+      ConfigMap/secure-agent-be164e29
+      ConfigMap/secure-agent-8160bc60
+      ConfigMap/secure-agent-6e5f33b3
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-65a0d37d
       ConfigMap/secure-verify-efe8a775
-      Job.batch/secure-verify-822c6287
+      Job.batch/secure-verify-075b3339
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1014,11 +1014,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-cc813f0f
+                  name: secure-agent-be164e29
               - configMap:
-                  name: secure-agent-df815baa
+                  name: secure-agent-8160bc60
               - configMap:
-                  name: secure-agent-a977967e
+                  name: secure-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -1302,7 +1302,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-822c6287
+  name: secure-verify-075b3339
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1315,7 +1315,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-22c76946
+        redis-sentinel.cdk8s.io/verifies: secure-5bf9081d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

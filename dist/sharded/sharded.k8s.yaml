@@ -475,9 +475,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-cc813f0f
-      ConfigMap/shard-a-agent-df815baa
-      ConfigMap/shard-a-agent-a977967e
+      ConfigMap/shard-a-agent-be164e29
+      ConfigMap/shard-a-agent-8160bc60
+      ConfigMap/shard-a-agent-6e5f33b3
       ConfigMap/shard-a-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -852,11 +852,11 @@ spec:
               - configMap:
                   name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-cc813f0f
+                  name: shard-a-agent-be164e29
               - configMap:
-                  name: shard-a-agent-df815baa
+                  name: shard-a-agent-8160bc60
               - configMap:
-                  name: shard-a-agent-a977967e
+                  name: shard-a-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -1489,9 +1489,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-cc813f0f
-      ConfigMap/shard-b-agent-df815baa
-      ConfigMap/shard-b-agent-a977967e
+      ConfigMap/shard-b-agent-be164e29
+      ConfigMap/shard-b-agent-8160bc60
+      ConfigMap/shard-b-agent-6e5f33b3
       ConfigMap/shard-b-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1866,11 +1866,11 @@ spec:
               - configMap:
                   name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-cc813f0f
+                  name: shard-b-agent-be164e29
               - configMap:
-                  name: shard-b-agent-df815baa
+                  name: shard-b-agent-8160bc60
               - configMap:
-                  name: shard-b-agent-a977967e
+                  name: shard-b-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
@@ -2503,9 +2503,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-cc813f0f
-      ConfigMap/shard-c-agent-df815baa
-      ConfigMap/shard-c-agent-a977967e
+      ConfigMap/shard-c-agent-be164e29
+      ConfigMap/shard-c-agent-8160bc60
+      ConfigMap/shard-c-agent-6e5f33b3
       ConfigMap/shard-c-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2880,11 +2880,11 @@ spec:
               - configMap:
                   name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-cc813f0f
+                  name: shard-c-agent-be164e29
               - configMap:
-                  name: shard-c-agent-df815baa
+                  name: shard-c-agent-8160bc60
               - configMap:
-                  name: shard-c-agent-a977967e
+                  name: shard-c-agent-6e5f33b3
         - name: auth
           secret:
             defaultMode: 288
