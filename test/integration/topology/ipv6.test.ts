@@ -35,6 +35,14 @@ function ipv6Block(): AddressBlock {
   };
 }
 
+/** Moves a gateway's HTTP port to its local address. It can listen on only one, and accepts its agent only on loopback. */
+const LISTEN_LOCALLY = `--import=data:text/javascript,${encodeURIComponent(`
+  import { Server } from 'node:http';
+  const { listen } = Server.prototype;
+  Server.prototype.listen = function (options) {
+    return listen.call(this, { ...options, host: process.env.LOCAL });
+  };`).replaceAll("'", '%27')}`;
+
 /** Gives each pod an IPv4 address for the connections between its containers. A pod in an IPv6 cluster has 127.0.0.1. */
 async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
   const block = await claimAddresses([], []);
@@ -43,11 +51,9 @@ async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
     const [own, local] = [rehearsal.endpoints.addressOf(pod), block.address(ordinal + 1)];
     Object.assign(rehearsal.container(pod, 'agent').plan.env, { LOCAL: local, BIND: `${own} ${local}` });
     if (!rehearsal.hasContainer(pod, 'gateway')) continue;
-    rehearsal.container(pod, 'gateway').plan.env.LOCAL = local;
-    // The gateway listens on one address or on all, and the agent monitors it through the local one.
-    const gateway = { host: own, port: GATEWAY_PORT, localAddress: '::1' };
-    const forwarder = createServer((socket) => pipeline(socket, connect(gateway), socket, () => {}));
-    await once(forwarder.listen(GATEWAY_PORT, local), 'listening');
+    Object.assign(rehearsal.container(pod, 'gateway').plan.env, { LOCAL: local, NODE_OPTIONS: LISTEN_LOCALLY });
+    const forwarder = createServer((socket) => pipeline(socket, connect(GATEWAY_PORT, local), socket, () => {}));
+    await once(forwarder.listen(GATEWAY_PORT, own), 'listening');
     onTestFinished(() => void forwarder.close());
   }
 }
