@@ -6,7 +6,7 @@ import type { BridgeCommand, BridgeEvent } from '../../../src/contract/site.js';
 import { headOf } from '../../support/feeder-client.js';
 import { commandFor } from '../topology/support/command.js';
 import { addKeys, keysOnServers } from '../topology/support/data.js';
-import { appendOnlyFile } from '../topology/support/volume.js';
+import { appendOnlyFile, untilMarked } from '../topology/support/volume.js';
 import { type Site, SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
@@ -42,6 +42,7 @@ async function standbyWithStaleServer(): Promise<Site> {
   const master = await east.rehearsal.healthy();
   await addKeys(east.rehearsal, master, 'early', 1000);
   await untilStored(west, west.rehearsal.servers, 1001);
+  await untilMarked(west.rehearsal);
   await west.rehearsal.crashPod('cache-1');
   await addKeys(east.rehearsal, master, 'late', 1000);
   await untilStored(west, ['cache-2'], 2001);

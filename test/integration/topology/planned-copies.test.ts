@@ -18,7 +18,7 @@ import { keysInKept } from './support/kept-keys.js';
 import { acknowledged, switchOver } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { evaluated } from './support/status.js';
-import { appendOnlyFile, keptFolders, onVolume, untilCompared, untilOnDisk } from './support/volume.js';
+import { keptFolders, onVolume, untilCompared, untilMarked, untilOnDisk } from './support/volume.js';
 
 const RESTARTS = Number(process.env.RESTARTS ?? 2);
 const LONG = { tags: 'long', timeout: 120_000 + RESTARTS * 30_000 };
@@ -52,12 +52,6 @@ async function untilSettled(rehearsal: Rehearsal, { persistence }: RedisSentinel
   await rehearsal.healthy();
   if (!persistence) await untilOnDisk(rehearsal);
   await untilCompared(rehearsal);
-}
-
-function untilMarked(rehearsal: Rehearsal): Promise<void> {
-  const endsInMark = (pod: string) =>
-    /agent:mark\r\n\*1\r\n\$4\r\nEXEC\r\n$/.test(readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1'));
-  return rehearsal.until(() => rehearsal.servers.every(endsInMark), 'no mark follows the writes');
 }
 
 async function reportedCopies(rehearsal: Rehearsal): Promise<string[]> {
@@ -241,7 +235,8 @@ it.for<[string, RedisSentinelProps]>([
 
 it('SENTINEL FAILOVER under writes reports a copy, because it loses some', LONG, async () => {
   const { rehearsal, master } = await started();
-  const writer = rehearsal.writer({ perSecond: 500 });
+  // The comparison is exact only to the size of the Pub/Sub messages since the last mark, so each write is larger.
+  const writer = rehearsal.writer({ perSecond: 100, keys: 'k'.repeat(8000) });
   await acknowledged(rehearsal, writer, 100);
   await failOver(rehearsal, master);
   expect((await writer.report()).lost).toBeGreaterThan(0);

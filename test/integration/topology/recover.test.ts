@@ -15,7 +15,7 @@ import { untilStored } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { repeatDuringTest } from './support/repeat.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
-import { appendOnlyFile, cut, keptFolders, onVolume, untilOnDisk } from './support/volume.js';
+import { appendOnlyFile, cut, damageLastWrites, keptFolders, onVolume, untilOnDisk } from './support/volume.js';
 import { type VolumeState, VolumeStates } from './support/volume-states.js';
 
 const TIMEOUT = { timeout: 240_000 };
@@ -184,13 +184,12 @@ it('prefers a damaged copy with the last updates to an intact one with more keys
   await sleep(2500); // Wait for a mark.
   await crashAll(rehearsal);
   rehearsal.loseVolume('cache-0');
-  const file = appendOnlyFile(rehearsal, 'cache-1', 'incr');
-  writeFileSync(file, readFileSync(file).fill(0, 40_960, 45_056));
+  damageLastWrites(appendOnlyFile(rehearsal, 'cache-1', 'incr'), 'round 0');
   rehearsal.start();
   await untilLogged(rehearsal, 'server 1 cannot be read');
   const { stdout, stderr } = await commandFor(rehearsal).run(['recover', 'cache', '--yes']);
   expect(await rehearsal.healthy(), stdout + stderr).toBe('cache-1');
-  expect(stdout).toMatch(/^cache-1 .* the parts below \(about 4(\.\d)? KiB\)$/m);
+  expect(stdout).toMatch(/^cache-1 .* the parts below \(about [34](\.\d)? KiB\)$/m);
   expect(stdout).toMatch(/^cache-2 .* later writes of cache-1 \(about 2\.\d MiB\)$/m);
   await untilServed(rehearsal, 'cache-2', counters(20));
 });

@@ -1,6 +1,6 @@
 // Runs real topologies once, and saves their volumes at several points, so that many cases can start from copies.
 
-import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
@@ -14,7 +14,7 @@ import { switchOver } from './master-terms.js';
 import { attachOrder, keyCounts, startFeeder, untilStored } from './receiving.js';
 import { rehearsed } from './rehearsed.js';
 import { untilServed, type Values, valuesOf, writeTo, writeValues } from './values.js';
-import { appendOnlyFile, onVolume } from './volume.js';
+import { appendOnlyFile, damageLastWrites, onVolume } from './volume.js';
 
 export const KINDS = {
   active: { backup: { schedule: '0 3 * * *', to: 's3:bucket' } },
@@ -49,13 +49,6 @@ export function writesIn(state: PreparedState): Values {
 /** The most writes of 130 bytes that the damage costs. */
 export const DAMAGED_WRITES = 33;
 
-/** A salvage drops all writes from the damage to the next mark, and the prepared writes may have no mark between them. */
-function damageLastWrites(file: string): void {
-  const content = readFileSync(file);
-  const lastWrite = content.lastIndexOf('own');
-  writeFileSync(file, content.fill(0, lastWrite - 3800, lastWrite - 300));
-}
-
 const SOURCE = 'the-source';
 
 export class PreparedVolumes {
@@ -76,7 +69,7 @@ export class PreparedVolumes {
     cpSync(join(this.folder, kind, saved, pod), onVolume(rehearsal, pod), { recursive: true });
     const file = appendOnlyFile(rehearsal, pod, 'incr');
     if (state === 'torn') appendFileSync(file, '*3\r\n$3\r\nSE');
-    if (state === 'damaged') damageLastWrites(file);
+    if (state === 'damaged') damageLastWrites(file, 'own');
   }
 
   private async prepareOwn(kind: TopologyKind): Promise<void> {

@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
@@ -7,7 +7,7 @@ import { temporary } from '../../../support/agent/engine.js';
 import { crashAll } from './all-stopped.js';
 import { addKeys } from './data.js';
 import { healthyRehearsal } from './rehearsed.js';
-import { appendOnlyFile, onVolume } from './volume.js';
+import { appendOnlyFile, damageLastWrites, onVolume } from './volume.js';
 
 /** The number of this topology's keys that can at least be recovered from a volume in each state. */
 export const KEYS_IN = { current: 2000, torn: 2000, damaged: 1967, stale: 1000, empty: 0, foreign: 0 };
@@ -45,7 +45,7 @@ export class VolumeStates {
       cpSync(join(this.saved, source, pod), onVolume(rehearsal, pod), { recursive: true });
       const file = appendOnlyFile(rehearsal, pod, 'incr');
       if (state === 'torn') appendFileSync(file, '*3\r\n$3\r\nSE');
-      if (state === 'damaged') writeFileSync(file, readFileSync(file).fill(0, 40_960, 45_056));
+      if (state === 'damaged') damageLastWrites(file, 'stale');
     }
   }
 
