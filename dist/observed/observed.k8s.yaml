@@ -2019,6 +2019,9 @@ spec:
               1. Run `cdkrs diagnose observed` to see which keys use the memory.
               2. Delete keys with `UNLINK`, or add memory. If losing keys is acceptable, allow eviction with `maxmemoryPolicy`.
 
+              If the servers cannot defragment, values of another size cannot reuse the memory of deleted keys, and can get all servers OOM-killed.
+              In that case, prefer more memory, and watch for `ResidentMemoryHigh` after a deletion.
+
               If the reason is `SubscribeRefused`, the server also rejects `SUBSCRIBE`, as Redis 8.8 does. Restarted Sentinels then cannot discover each
               other, and some clients find no master. In that case, delete keys with `cdkrs cli observed`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} rejects writes, because its memory is full
