@@ -43,6 +43,8 @@ function adviceFor(states: readonly State[], fix = 'Lower `memory`.', condition?
   return finding?.fix ?? '';
 }
 
+const DELETE_UNREADY = `awk '{ split($2, ready, "/") } ready[1] < ready[2] { print $1 }' | xargs -r kubectl delete pod`;
+
 describe('the advice to change a topology', () => {
   test.each<[State[], string?]>([
     [['never ready', 'unscheduled', 'unscheduled'], 'cache-0 cache-1 cache-2'],
@@ -56,7 +58,7 @@ describe('the advice to change a topology', () => {
     expect(commandsFor(states)).toEqual([
       'kubectl apply --dry-run=client -f dist/cache/ &&',
       'kubectl delete statefulset cache --cascade=orphan &&',
-      ...(deleted ? [expect.stringMatching(`^kubectl get pod ${deleted} --.* kubectl delete pod &&$`)] : []),
+      ...(deleted ? [`kubectl get pod ${deleted} --ignore-not-found --no-headers | ${DELETE_UNREADY} &&`] : []),
       'kubectl apply -f dist/cache/',
     ]);
   });
