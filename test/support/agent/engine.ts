@@ -14,6 +14,8 @@ import { until } from './wait.js';
 
 export const PORT = 6379;
 export const PASSWORD = 'test-password';
+/** This only stops a test whose server hangs. On a busy machine, the fsync of a `SAVE` can take several seconds. */
+const COMMAND_TIMEOUT_MS = 30_000;
 
 /** Returns whether the engine's server is on the PATH, in a version with which the tests can run. */
 export function hasEngine(engine: string): boolean {
@@ -60,7 +62,7 @@ export async function startServer(options: ServerOptions = {}, ...args: string[]
     child.kill('SIGKILL');
     await end;
   });
-  const once = async (command: string[]) => ask({ host, port, password }, command, 2000);
+  const once = async (command: string[]) => ask({ host, port, password }, command, COMMAND_TIMEOUT_MS);
   const server: EngineServer = {
     host,
     dir,
