@@ -477,9 +477,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-be164e29
-      ConfigMap/application-agent-8160bc60
-      ConfigMap/application-agent-6e5f33b3
+      ConfigMap/application-agent-b17a1ce3
+      ConfigMap/application-agent-8a651ad3
+      ConfigMap/application-agent-80ed3ea6
       ConfigMap/application-config-1d16edc0
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -855,11 +855,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-be164e29
+                  name: application-agent-b17a1ce3
               - configMap:
-                  name: application-agent-8160bc60
+                  name: application-agent-8a651ad3
               - configMap:
-                  name: application-agent-6e5f33b3
+                  name: application-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288

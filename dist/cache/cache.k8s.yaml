@@ -608,15 +608,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-be164e29
-      ConfigMap/cache-agent-8160bc60
-      ConfigMap/cache-agent-6e5f33b3
+      ConfigMap/cache-agent-b17a1ce3
+      ConfigMap/cache-agent-8a651ad3
+      ConfigMap/cache-agent-80ed3ea6
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-6585436f
       ConfigMap/cache-verify-65a0d37d
       ConfigMap/cache-verify-efe8a775
       Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-8ff9331c
+      Job.batch/cache-verify-ed9b0d58
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
@@ -995,11 +995,11 @@ spec:
               - configMap:
                   name: cache-config-6585436f
               - configMap:
-                  name: cache-agent-be164e29
+                  name: cache-agent-b17a1ce3
               - configMap:
-                  name: cache-agent-8160bc60
+                  name: cache-agent-8a651ad3
               - configMap:
-                  name: cache-agent-6e5f33b3
+                  name: cache-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1254,7 +1254,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-8ff9331c
+  name: cache-verify-ed9b0d58
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1267,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-9af90400
+        redis-sentinel.cdk8s.io/verifies: cache-3672a253
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -628,15 +628,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/company-agent-be164e29
-      ConfigMap/company-agent-8160bc60
-      ConfigMap/company-agent-6e5f33b3
+      ConfigMap/company-agent-b17a1ce3
+      ConfigMap/company-agent-8a651ad3
+      ConfigMap/company-agent-80ed3ea6
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-1d16edc0
       ConfigMap/company-verify-65a0d37d
       ConfigMap/company-verify-efe8a775
       Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-4e76a29a
+      Job.batch/company-verify-7356b94e
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/company
@@ -1042,11 +1042,11 @@ spec:
               - configMap:
                   name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-be164e29
+                  name: company-agent-b17a1ce3
               - configMap:
-                  name: company-agent-8160bc60
+                  name: company-agent-8a651ad3
               - configMap:
-                  name: company-agent-6e5f33b3
+                  name: company-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1319,7 +1319,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     example.com/team: shop
     redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-4e76a29a
+  name: company-verify-7356b94e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1332,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-80be37ce
+        redis-sentinel.cdk8s.io/verifies: company-3d1296b2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -496,13 +496,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-be164e29
-      ConfigMap/development-agent-8160bc60
-      ConfigMap/development-agent-6e5f33b3
+      ConfigMap/development-agent-b17a1ce3
+      ConfigMap/development-agent-8a651ad3
+      ConfigMap/development-agent-80ed3ea6
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-65a0d37d
       ConfigMap/development-verify-efe8a775
-      Job.batch/development-verify-79a3b64c
+      Job.batch/development-verify-d5657789
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
@@ -879,11 +879,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-be164e29
+                  name: development-agent-b17a1ce3
               - configMap:
-                  name: development-agent-8160bc60
+                  name: development-agent-8a651ad3
               - configMap:
-                  name: development-agent-6e5f33b3
+                  name: development-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1125,7 +1125,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-79a3b64c
+  name: development-verify-d5657789
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1138,7 +1138,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-0d55e838
+        redis-sentinel.cdk8s.io/verifies: development-f5f1b060
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -553,14 +553,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-be164e29
-      ConfigMap/observed-agent-8160bc60
-      ConfigMap/observed-agent-6e5f33b3
+      ConfigMap/observed-agent-b17a1ce3
+      ConfigMap/observed-agent-8a651ad3
+      ConfigMap/observed-agent-80ed3ea6
       ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-65a0d37d
       ConfigMap/observed-verify-efe8a775
-      Job.batch/observed-verify-fccac9ae
+      Job.batch/observed-verify-b34a7c78
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
@@ -984,11 +984,11 @@ spec:
               - configMap:
                   name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-be164e29
+                  name: observed-agent-b17a1ce3
               - configMap:
-                  name: observed-agent-8160bc60
+                  name: observed-agent-8a651ad3
               - configMap:
-                  name: observed-agent-6e5f33b3
+                  name: observed-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -4719,7 +4719,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-fccac9ae
+  name: observed-verify-b34a7c78
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4732,7 +4732,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-398b9b64 observed-proxy-7fe52441
+        redis-sentinel.cdk8s.io/verifies: observed-7a396ef3 observed-proxy-7fe52441
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

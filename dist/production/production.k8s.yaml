@@ -509,13 +509,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-be164e29
-      ConfigMap/production-agent-8160bc60
-      ConfigMap/production-agent-6e5f33b3
+      ConfigMap/production-agent-b17a1ce3
+      ConfigMap/production-agent-8a651ad3
+      ConfigMap/production-agent-80ed3ea6
       ConfigMap/production-config-ebe9f1d9
       ConfigMap/production-verify-65a0d37d
       ConfigMap/production-verify-efe8a775
-      Job.batch/production-verify-a3a7d4ab
+      Job.batch/production-verify-b58af89d
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
@@ -892,11 +892,11 @@ spec:
               - configMap:
                   name: production-config-ebe9f1d9
               - configMap:
-                  name: production-agent-be164e29
+                  name: production-agent-b17a1ce3
               - configMap:
-                  name: production-agent-8160bc60
+                  name: production-agent-8a651ad3
               - configMap:
-                  name: production-agent-6e5f33b3
+                  name: production-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1148,7 +1148,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-a3a7d4ab
+  name: production-verify-b58af89d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1161,7 +1161,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-ea8c28a9
+        redis-sentinel.cdk8s.io/verifies: production-f73d4a12
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

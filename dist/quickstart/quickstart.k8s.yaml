@@ -611,15 +611,15 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/quickstart-agent-be164e29
-      ConfigMap/quickstart-agent-8160bc60
-      ConfigMap/quickstart-agent-6e5f33b3
+      ConfigMap/quickstart-agent-b17a1ce3
+      ConfigMap/quickstart-agent-8a651ad3
+      ConfigMap/quickstart-agent-80ed3ea6
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-d37df903
       ConfigMap/quickstart-verify-65a0d37d
       ConfigMap/quickstart-verify-efe8a775
       Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-cfe34009
+      Job.batch/quickstart-verify-d9e0f585
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/quickstart
@@ -999,11 +999,11 @@ spec:
               - configMap:
                   name: quickstart-config-d37df903
               - configMap:
-                  name: quickstart-agent-be164e29
+                  name: quickstart-agent-b17a1ce3
               - configMap:
-                  name: quickstart-agent-8160bc60
+                  name: quickstart-agent-8a651ad3
               - configMap:
-                  name: quickstart-agent-6e5f33b3
+                  name: quickstart-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1270,7 +1270,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-cfe34009
+  name: quickstart-verify-d9e0f585
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1283,7 +1283,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-79565907
+        redis-sentinel.cdk8s.io/verifies: quickstart-be98d166
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

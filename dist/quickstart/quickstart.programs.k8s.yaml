@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-be164e29
+  name: quickstart-agent-b17a1ce3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 888c736d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 0c245909, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -24,9 +24,9 @@ data:
   agent.cjs.part1: |
     "use strict";var $w=require("node:fs");var Es=require("node:fs"),Cl=require("node:path");var ou={proposed:[]};function x(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=x(e)}function Pn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=Pn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Uw=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[l,p]of t.sentinels){let f=l===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(l=>l.epoch)),o=r.filter(l=>l.epoch===s),
-    i=o.filter(l=>!l.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(l=>l.master===a?.master)?a?.master:void 0,u=o.filter(l=>l.master===c).length;return{answered:r.
-    length,epoch:s,votes:u,master:c,failoverInProgress:r.some(l=>l.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Cs(t,e){let n=[
+    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=Pn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Uw=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
+    i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
+    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Cs(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>I(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
     !(o!==i&&r(o)))}function k(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Bw=2e3;function zt(t){return t.linkUp&&t.heardMs<Bw}function te(t,e,n=Uw){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Ne(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
@@ -62,8 +62,8 @@ data:
     push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function nd(t){return t.split(" ").filter(e=>e!=="")}function zw(t){return(0,vu.isIP)(
     t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function bu(t){return wu(t,Qw)}function Qw(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=l=>t.has(l)&&t.oneOf(l,["yes","no"])==="yes",u=(l,p)=>{p.length===0||o<p.length||t.problems.push(`${l} must name \
-    a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...lu(t),namespace:t.text("NAMESPACE"),podName:s,
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=u=>t.has(u)&&t.oneOf(u,["yes","no"])==="yes",l=(u,p)=>{p.length===0||o<p.length||t.problems.push(`${u} must name \
+    a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&l("SERVERS",i),r&&l("SENTINELS",a),{...lu(t),namespace:t.text("NAMESPACE"),podName:s,
     ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["red\
     is","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROL\
     E_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):
@@ -99,16 +99,16 @@ data:
     for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function ld(t){return[...Vs(t).values()].
     reduce((e,n)=>e+n,0)}function _u(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var ap=require("node:crypto"),dp=require("node:path");var Sd=require("node:fs"),vd=require("node:path");var Nu=require("node:crypto"),Zt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Cu="backup";function St(t,e){return(0,Nu.createHmac)(
     "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var qs="cdk8s-redis-sentinel:";var Lu=require("node:crypto");var ib=/<([a-z][a-z-]*)>/g;function ud(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
-    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(ib,(c,u)=>{if(!s.has(u))throw r(`has the placeholder ${c}, for which the agent has no value`);
-    return o.delete(u),[s.get(u)].flat().join(`
+    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(ib,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
+    return o.delete(l),[s.get(l)].flat().join(`
     `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
     `).filter(c=>c!=="").join(`
     `)}
     `}var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Cn(t){return 9e14+Math.floor(t)}function yr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}var md=1;function Du(t){return ud("redis.conf",t.template,{...$u("redis",t),...fd("replication",t.login),"busy-reply-ms":t.busyReplyMs,"pid-file":tt(t.pidFile),
     "load-directives":t.loadDirectives??[],"closed-port":md})}function Fu(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,
-    u=ud("sentinel.conf",t.template,{...$u("sentinel",t),...fd("peer",t.sentinelLogin),...fd("server",t.serverLogin),"sentinel-id":d[a.indexOf(s)],"master-address":o,
-    "master-port":r,"config-epoch":t.configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(l=>l!==o).map(l=>`sentinel kn\
-    own-replica ${e} ${l} ${r}`),"known-sentinels":a.flatMap((l,p)=>l===s?[]:`sentinel known-sentinel ${e} ${l} ${n} ${d[p]}`)});return c===void 0?u:`${u}sentinel d\
+    l=ud("sentinel.conf",t.template,{...$u("sentinel",t),...fd("peer",t.sentinelLogin),...fd("server",t.serverLogin),"sentinel-id":d[a.indexOf(s)],"master-address":o,
+    "master-port":r,"config-epoch":t.configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel kn\
+    own-replica ${e} ${u} ${r}`),"known-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel d\
     own-after-milliseconds ${e} ${c}
     `}function Gs(...t){return(0,Lu.createHash)("sha1").update(t.join("/")).digest("hex")}function Ys(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
     "").split(`
@@ -229,20 +229,20 @@ data:
     this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){
     let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=jt.open({...s(e,n),user:r.
     user,password:a,connectTimeoutMs:Sr},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
-    return d.ready.then(u=>{d.state==="ready"&&(c.readyAt=this.props.now(),(u.kind==="reply"||u.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
+    return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
     (this.session=void 0)}};var jn=class{link;constructor(e,n){this.link=new Ee({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=u=>{d?r(bb(u,l=>e.take(l,n,o))):u.kind==="reply"&&o.push(
-    u.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function bb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(bb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function bb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
     efused":"closed";default:return t.kind}}var eo=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new jn(en(this.context,
     o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function en({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
     ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Xs(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function to(t,{
     canonical:e},n){let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",
     ...s()?["server","modules"]:[]],i=n&&Eb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Hs(
-    a):void 0;if(!c)return!1;let u=c.replicas.map(b=>({...b,address:e(b.address)})),l=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
+    a):void 0;if(!c)return!1;let l=c.replicas.map(b=>({...b,address:e(b.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
     exec(String(a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],m=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),
-    replicas:u,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Ab(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Rb(String(a),i)??t.info?.engine},...f&&{
-    previousEnd:Number(f)-1},...l&&{fullSyncs:Number(l)},...n&&{...Mb(String(a),n),keys:Iu(String(a))}},S=Xu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Rb(t,e){
+    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Ab(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Rb(String(a),i)??t.info?.engine},...f&&{
+    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...Mb(String(a),n),keys:Iu(String(a))}},S=Xu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Rb(t,e){
     return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Eb({configDir:t}){
     let e=_((0,dp.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,ap.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
     0,8)}`:void 0}function Ab(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
@@ -271,14 +271,14 @@ data:
     context,s=this.isOwn(e),o={...br(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new jn(o,n);return this.links.set(e,i.link),i}link(e){return this.
     links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
-    NTINEL","GET-MASTER-ADDR-BY-NAME",o],u=!1;return{view:{commands:()=>u?[c,d]:[d],take:(l,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:b,downAfterMs:A,
-    monitorsReplica:v}=at(l);if(m.host==="")return!1;let E=ee=>m.flags.includes(ee),N=u;if(u=E("failover_in_progress"),u&&!N)return"again";s.master=$n(f??null)?.host??
-    m.host,s.port=m.port;let X={master:i(s.master),monitored:u?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
+    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:b,downAfterMs:A,
+    monitorsReplica:v}=at(u);if(m.host==="")return!1;let E=ee=>m.flags.includes(ee),N=l;if(l=E("failover_in_progress"),l&&!N)return"again";s.master=$n(f??null)?.host??
+    m.host,s.port=m.port;let X={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
     "failover_in_progress"),elected:E("failover_in_progress")&&S!=="wait_start",met:m.id!=="",isForced:E("force_failover"),heardMs:b,monitorsReplica:v,downAfter:A,hasLinkedReplica:n.
-    view?.hasLinkedReplica},P=zu(X,n.view);return n.view=X,n.viewAt=p,P?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(l,p)=>{if(!K(l))return!1;
-    let f=dt(l).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(l,p)=>(n.claim={isHeld:xb(String(
-    l)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:l=>this.recordCpu(l)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
+    view?.hasLinkedReplica},P=zu(X,n.view);return n.view=X,n.viewAt=p,P?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
+    let f=dt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:xb(String(
+    u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
     sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.
     message)}`))})}recordCpu(e){let n=z(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{
     clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.
@@ -298,19 +298,20 @@ data:
     Sp(r,o.file))}function io(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
     t.file!==void 0&&Er(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Er(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Tb=3;function co({term:t,position:e}){if(e.epoch===0)return[];let n=Ep(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,Tb)}function bp({
     term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Rr(e,s)?Rp(t):void 0}function lo(t,e){
-    let{term:n,position:r,streamId:s,neededOffset:o=1/0,isSealed:i}=t,a=n.lineage!==void 0&&e.lineage!==void 0&&n.lineage!==e.lineage;if(n.master===void 0||a)return!1;
-    if(e.epoch===n.epoch)return _b(n,e);if((e.forcedIn??0)>n.epoch)return!1;let d=Ep(r,r.maxEpoch),c=e.ancestry?.find(({epoch:p})=>p===d.epoch);if(s&&c?.stream&&c.stream!==
-    ao(s))return!1;let l=(!r.wasMaster||i===!0)&&d.epoch===n.epoch&&n.epoch<e.epoch&&e.origin===Rp(n);return!c||l&&d.offset===void 0?l:c.isLive&&Number(c.offset)>=o?
-    !0:Nb(c,d)}function uo({ancestry:t=[]},e){return t.find(({stream:n})=>n===ao(e))?.offset??1/0}function _b(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??
-    t.id)}function Rp({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function Nb(t,e){if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;
-    if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.
-    stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}function Ep(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,
-    mayHaveLostWrites:d,repair:c,estimate:u}=t,l=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];if(s){let f={epoch:n,offset:s.offset,stream:ao(s.id),isLive:!0,isWhole:l};
-    return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:ao(i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:l}}:
-    u!==void 0&&!c?{epoch:r,offset:u}:{epoch:e,isWhole:l}}function ao(t){return t.slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
-    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,u=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:l=1/0}=n.received??{},
-    p=l<=r&&l>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:u,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
-    {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:u||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
+    let{term:n,position:r,streamId:s,seenOffset:o=0,neededOffset:i=1/0,isSealed:a}=t,d=n.lineage!==void 0&&e.lineage!==void 0&&n.lineage!==e.lineage;if(n.master===void 0||
+    d)return!1;if(e.epoch===n.epoch)return _b(n,e);if((e.forcedIn??0)>n.epoch)return!1;let c=Ep(r,r.maxEpoch),l=e.ancestry?.find(({epoch:m})=>m===c.epoch);if(s&&l?.
+    stream&&l.stream!==ao(s))return!1;let p=(!r.wasMaster||a===!0)&&c.epoch===n.epoch&&n.epoch<e.epoch&&e.origin===Rp(n);if(!l||p&&c.offset===void 0)return p;if(l.isLive&&
+    Number(l.offset)>=i)return!0;let f=!r.wasMaster&&l.isLive&&!l.isWhole&&o>Number(l.offset);return(p||!f)&&Nb(l,c)}function uo({ancestry:t=[]},e){return t.find(({
+    stream:n})=>n===ao(e))?.offset??1/0}function _b(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Rp({origin:t,epoch:e,id:n,master:r}){return t??
+    `${e}/${n??r}`}function Nb(t,e){if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.
+    offset);if(t.mark&&e.mark){let[[n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===
+    !0||(t.offset??-1)>=(e.offset??1/0)}function Ep(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&
+    !d&&!c||void 0,p=o&&[o.offset,o.bytes];if(s){let f={epoch:n,offset:s.offset,stream:ao(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.
+    epoch,offset:i.offset,stream:ao(i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}
+    function ao(t){return t.slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
+    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},
+    p=u<=r&&u>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
+    {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:l||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
     r):1}}function po({replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
     maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
     void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
@@ -323,7 +324,7 @@ data:
     d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&wp(t.position,s))return!0;let i=d=>r?d:vp(d),a=e.filter(({position:d})=>Rr(
     i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>be(a,d))}function nn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
     function Op(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!nn(t)||!io(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:u,coordinator:l}=i,p=o.term.lineage??_d(d)??l,f=a.isForced||Cb(t,a)?c:o.term.forcedIn,m={epoch:c,id:l,master:r,isWritable:u,startOffset:e.info.streamOffset??
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??_d(d)??u,f=a.isForced||Cb(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
     0,lineage:p,forcedIn:f},y={term:o.term,position:e.position},S=fo(i,d).map(({position:v})=>v),b=bp(y,c,S),A=xp(t,e,{...m,origin:b,ancestry:co(y)});return A&&a.isForced?
     {...A,membership:{settled:{size:s,epoch:c},proposed:[]}}:A}function Cb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.
     isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function rn({record:t,ballot:e,peers:n}){
@@ -409,11 +410,11 @@ data:
     return!0}function Gb(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Dp)!==((n[r]??0)|Dp))return!1;return!0}var Yb=Buffer.from(`\r
     $`);async function qp(t,e,n){let r=Gp(t),s=new wo(n),o=[],i;for(let f of e){let m=await Kb(s,t,f,r[f]),y=m.end>0?o.find(Bp):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),m.hasGap&&(i??=`${f} is corrupt after byte ${m.readable[0]?.end} of ${m.size}`),m.isAltered&&(i??=`${f} does not match its \
-    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Bp)?"torn":void 0,{position:c,markedWritesEnd:u,isIdle:l,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:u,isIdle:l,unmarkedSeconds:p,fault:i,repair:d}}function Bp({end:t,size:e,lostBytes:n}){return t<e||n>0}async function Kb(t,e,n,r={
-    size:0,crc:0}){let s=(0,Tr.join)(e,n),{size:o}=await w.stat(s),i=await Js(s),a=[],d=!1,c=0,u=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
+    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Bp)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
+    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function Bp({end:t,size:e,lostBytes:n}){return t<e||n>0}async function Kb(t,e,n,r={
+    size:0,crc:0}){let s=(0,Tr.join)(e,n),{size:o}=await w.stat(s),i=await Js(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
     y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await vo(s,S,Yb)===
-    void 0?u=S.start:(d=!0,t.skip(i-c))}let l=o>=r.size&&await Yp(s,{start:0,end:r.size})===r.crc,p=!l&&u<r.size,f=!l&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
+    void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Yp(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
     readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var _r="checksums.json",Xb=100,zb=6e4,Qb=1e3;function Gp(t){return Te(_((0,Tr.join)(t,_r)))??{}}async function Yp(t,e,n=0){
     let r=n;for await(let s of ot(t,e))r=(0,Vp.crc32)(s,r);return r}async function Kp(t,e){let n=Gp(t);for(;!e.aborted;){let r=Zb(t,e);n=await Jb(t,n).catch(()=>n),
     await Promise.all([r,(0,Hd.setTimeout)(Xb,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function Jb(t,e){let n={},r=!1;for(let o of(await zs(t))?.increments??
@@ -456,8 +457,8 @@ data:
     by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function dR({
     magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=zp(n):t==="REDIS"&&e<=Ro.fork}var ae="dump.rdb",cR=255,lR=9;async function ue(t){let[e,n]=[(0,ln.join)(t,"redis",le),(0,ln.join)(t,"redis",ae)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&w.existsSync(dn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Fe({format:t,
-    path:e},n,r){if(t==="snapshot"){let{replicationId:d,offset:c=0}=Yd(await wt(e,0,Fr))??{},u=d?{replicationId:d,offset:c}:void 0,l={...Np,offset:c};return{base:e,
-    increments:[],position:l,snapshot:u,...await sf(e,n)}}let s=await vt(e),o=s.base&&(0,ln.join)(e,s.base),{files:i,...a}=await qp(e,s.increments,r);return s.fault?
+    path:e},n,r){if(t==="snapshot"){let{replicationId:d,offset:c=0}=Yd(await wt(e,0,Fr))??{},l=d?{replicationId:d,offset:c}:void 0,u={...Np,offset:c};return{base:e,
+    increments:[],position:u,snapshot:l,...await sf(e,n)}}let s=await vt(e),o=s.base&&(0,ln.join)(e,s.base),{files:i,...a}=await qp(e,s.increments,r);return s.fault?
     {base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,...a,...o&&await sf(o,n)}}async function sf(t,e){let n=(0,ln.basename)(t),{size:r}=await w.
     stat(t);if(r===0)return{fault:`${n} is empty`};let s=Yd(await wt(t,0,Fr));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=nf(e),i=o&&
     rf(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await wt(t,Math.max(0,r-lR),1);return a===cR?{}:{fault:`${n} is truncated`}}async function je({format:t,path:e}){
@@ -487,13 +488,13 @@ data:
     this.dir,le)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Zd(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
     s.base===(0,ne.join)(this.dir,ae))return o;let d=await gf(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await w.
-    stat(s.base)).size:0,u=s.increments.reduce((l,{size:p})=>l+p,c)>=mR||void 0;return{...o,data:{...o.data,isLarge:u,...await yf(this.dataDir,e)}}}async read(e,n,r){
+    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=mR||void 0;return{...o,data:{...o.data,isLarge:l,...await yf(this.dataDir,e)}}}async read(e,n,r){
     let s=(0,ne.join)(this.aofDir,Se);for(;;){let o=he(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),he(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
     persistent)return[];await hf(this.dataDir);let s=(0,ne.join)(this.dir,Po),o=w.existsSync(s),i=await ue(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
     aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await je(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
     format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await w.rename(s,this.aofDir),await ye(this.dir),this.log(g("data-salvaged",
-    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),u=dn(this.dataDir);w.existsSync(u)===c&&await Ce(u,!c);let l=(0,ne.join)(this.dir,ae);return n&&
-    !o?((n==="nothing"||!e.snapshot)&&await w.rm(l,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(l)&&await w.rename(l,(0,ne.join)(this.dir,wf)),["a\
+    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),l=dn(this.dataDir);w.existsSync(l)===c&&await Ce(l,!c);let u=(0,ne.join)(this.dir,ae);return n&&
+    !o?((n==="nothing"||!e.snapshot)&&await w.rm(u,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(u)&&await w.rename(u,(0,ne.join)(this.dir,wf)),["a\
     ppendonly yes"]):[]}get isConverting(){return this.snapshots&&!w.existsSync(dn(this.dataDir))&&w.existsSync(this.aofDir)}get hasSnapshot(){return w.existsSync((0,ne.join)(
     this.dir,ae))}async finishConversion(){await ye(this.dir),await Ce(dn(this.dataDir),!0);for(let e of[le,wf])await w.rm((0,ne.join)(this.dir,e),{recursive:!0,force:!0});
     this.log(g("data-converted",{from:le,to:ae}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ne.join)(this.
@@ -501,9 +502,9 @@ data:
     return;let n=e.path.replace(/\.damaged$/,"");return await w.rm(this.aofDir,{recursive:!0,force:!0}),await w.rename(e.path,n),await ye(this.dir),n}async check(e,n,r){
     let s=w.existsSync(Le(this.dataDir,"incomplete")),o=this.persistent?await ue(this.dataDir):void 0;if(!o)return{data:{there:!1,position:kr,...await this.checkSetAside(
     r)},fingerprint:""};let i=await je(o),a=await Fe(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
-     of the redis container)`,{foreign:u,fault:l=d?c:void 0}=a,p=o.format==="append-only"?he(Le(this.dataDir,"outdated")):void 0,f=Dn(a.base&&(0,ne.basename)(a.base))>
+     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?he(Le(this.dataDir,"outdated")):void 0,f=Dn(a.base&&(0,ne.basename)(a.base))>
     Dn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:kr,b=this.repairOf(o,a),A=o.format==="snapshot"||void 0,v={there:y,position:S,isSnapshot:A,outdated:m,repair:b,
-    fault:l,foreign:u,...!y&&await this.checkSetAside(r)},E=y?await xo(this.dataDir,a):void 0;return{data:{...v,...E&&{received:E}},fingerprint:i,checked:a}}async checkSetAside(e){
+    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},E=y?await xo(this.dataDir,a):void 0;return{data:{...v,...E&&{received:E}},fingerprint:i,checked:a}}async checkSetAside(e){
     let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await Fe(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
     snapshots&&!w.existsSync(dn(this.dataDir)))return"shortened";let r=he(an(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){
     await Z(an(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,ne.join)(this.aofDir,r),d=o<s?(0,ne.join)(this.dir,`${r}\
@@ -530,9 +531,9 @@ data:
     void 0,n),orders:[{do:"forget-promote"}],log:r}}function Of(t,e){return Br(e,T(t),t.override?.acceptsEmpty||!M(t))}var ec=3e4,gR=36e4;function $e(t){return(0,xf.join)(t,"override.json")}function Pf(t,e){return Nn($e(t),Me(e))}var _o=class{constructor(e,n,r){this.settings=e;this.
     log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Te(_($e(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(g("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
-    let i=[n,...Q(e)].map(({term:l})=>l),a=({epoch:l,master:p,isWritable:f})=>f&&p!==void 0&&l>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
-    ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let u=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
-    s,e,n,r);return u?this.close(u):{...s,isStaged:Ur(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
+    let i=[n,...Q(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
+    ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
+    s,e,n,r);return l?this.close(l):{...s,isStaged:Ur(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
     Server ${o} has returned.`;let i=M(n)?void 0:R(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
     wn"&&s-e.unixMs<gR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=ec?"No election was possible.":e.loadsCopy?void 0:Br(r,Q(n),e.acceptsEmpty))}close(e){
     q($e(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var Lf=require("node:crypto"),nc=require("node:path");var kf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
@@ -546,10 +547,10 @@ data:
     settings;this.link=new Ee({...en(e,r,"role"),keys:{user:tc,get used(){return _((0,nc.join)(s,Df))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
     ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.epoch===
     e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[Cf]:[],{epoch:d}=this.currentLogin(),c=o.
-    strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let u=["ACL","DELUSER",...this.replicaUsers(
-    d)];this.send(e.staysMaster?[u]:[u,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let u=r?[this.detach(),Cf]:[],p=[...this.replicaUsers(e.epoch),...this.
-    replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?[...c,["REPLICAOF","NO","ONE"]]:u],s)}else{let u=o.strict?[]:this.replicaUsers(
-    "any").map(l=>this.admitReplicas(l));this.send([...u,this.login(e),["REPLICAOF",n,String(i.redisPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
+    strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let l=["ACL","DELUSER",...this.replicaUsers(
+    d)];this.send(e.staysMaster?[l]:[l,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let l=r?[this.detach(),Cf]:[],p=[...this.replicaUsers(e.epoch),...this.
+    replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?[...c,["REPLICAOF","NO","ONE"]]:l],s)}else{let l=o.strict?[]:this.replicaUsers(
+    "any").map(u=>this.admitReplicas(u));this.send([...l,this.login(e),["REPLICAOF",n,String(i.redisPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
     if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{settings:o,passwords:i}=this.context,{user:a="",
     password:d=""}=Y(o,"replication",i.used),c=["CONFIG","SET","masteruser",a,"masterauth",d];this.send([c,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){
     let{plan:r,settings:s,passwords:o}=this.context,{password:i="none"}=Y(s,"replication",o.used),a=this.replicaUser(r.strict?e:"any",this.currentLogin().requiredLineage);
@@ -560,10 +561,10 @@ data:
     this.changes++;let s=["CONFIG","SET",qn,No(r)],o=[["CLIENT","KILL","USER",tc,"SKIPME","yes"],s,...e];this.link.runAll(o,bR).then(i=>n(i?"done":"failed"))}};var RR=500;function $f(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Lo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
     r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Lo,`${o.fault}`);let a=n&&!Et(t)?ER(t,n):void 0,d=o.there&&o.fault!==
     void 0&&n?.choice?.position.epoch!==0;if(!n||!(nn(n)&&!d||a!==void 0||!M(t)))return{...h(Lo,rc,{servers:200,sentinels:200}),again:200};let c=k(t.servers.get(a??
-    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<RR)return{...h(Lo,"querying the master",{servers:200}),again:100};let{substitute:u,whyFullSync:l}=a===void 0?{}:
-    MR(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:u});let f={epoch:n.ballot.epoch,loads:u,
-    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return l!==void 0&&m.push(g("full-sync-needed",
-    {},l)),{...h({startedAt:s,substitute:u},"starting the server"),orders:p,log:m}}var rc="there is no master yet",Lo={};function ER(t,e){let n=rn(e)?.master,r=D(t,
+    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<RR)return{...h(Lo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
+    MR(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
+    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",
+    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var rc="there is no master yet",Lo={};function ER(t,e){let n=rn(e)?.master,r=D(t,
     n);if(r===void 0||n===e.ordinal)return;let s=k(t.servers.get(r),t.now-F);return j(t,n)?.isLeading||s?.role==="master"?r:void 0}var AR=1e3,jf=50,sc="the replica \
     had skipped a replicated command";function Wf(t,e){let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
     n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made t\
@@ -610,8 +611,8 @@ data:
     `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+qf){let i=Array.from({length:qf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
     port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Gn.createHmac)("sha256",i).update(o).digest("base64url"))}};function NR(t,e){
-    let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,u=a.settled??
-    {size:s,epoch:0};if(![o,i,u,...a.proposed].map(({epoch:f})=>f).every(c(Cn(Date.now())))||![r,u.size,...d].every(c(Kf))||!e(r))throw new Error("the report is inv\
+    let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,l=a.settled??
+    {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c(Cn(Date.now())))||![r,l.size,...d].every(c(Kf))||!e(r))throw new Error("the report is inv\
     alid");return n}var mm=require("node:crypto");var Xf=["active","standby","demoted","fenced"];function ic(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function zf(t,e){
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function lt(t){let e=t.flatMap(n=>n?.writer??[]);
     return e.find(n=>e.every(r=>ic(n,r)>=0))}function Qf(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Jf(t){let{version:e,role:n,term:r,
@@ -661,12 +662,12 @@ data:
     ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ht:`${Ht}?after=${n}`,a=AbortSignal.timeout(KR),d=await gn(
     dc(o,{path:i,signal:a}));if(d.statusCode===200)return pm((await Kr(d)).value);d.resume()}};var XR=1e3,Ko=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
     context.settings,{observed:a}=this.context,d=R(a);if(!s||o||this.isWriting||!d?.isOnDisk||!(e.isWritable?n||r:d.linkUp))return;let c=`${e.epoch} ${d.replicationId}`,
-    u=this.last?.source===c?this.last:void 0;if(u&&(a.now-u.at<XR||e.isWritable&&u.isDone))return;let l={source:c,at:a.now,isDone:!1};this.last=l,this.isWriting=!0;
-    let p=e.isWritable?Oo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{l.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
+    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<XR||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
+    let p=e.isWritable?Oo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{u.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
     let{settings:r,transport:s}=this.context,o=await Qs(r.dataDir),i=z(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
     offset:d}=_u(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
-    let u=$r(r.dataDir),l=u?.epoch!==e||u.id!==n||u.base!==o,p=u?.id===n?u.since:Date.now();(l||u.offset!==d)&&await lf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
-    size:c},l)}};var zR="/etc/redis-sentinel/auth",tL=`${zR}/password`,QR="/etc/redis-sentinel/sentinel-auth",nL=`${QR}/password`;var pc="/etc/redis-sentinel/program",rL=`${pc}/backup.cjs`,sL=`${pc}/mover.cjs`,oL=`${pc}/bridge.cjs`;var Xo="/data";var hm="certificate",JR="/run/redis-sentinel-exporter",iL=`${JR}/passwords.json`;var zo=8381;var ym=6380,gm=6381;var Qo=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Sm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    let l=$r(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await lf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
+    size:c},u)}};var zR="/etc/redis-sentinel/auth",tL=`${zR}/password`,QR="/etc/redis-sentinel/sentinel-auth",nL=`${QR}/password`;var pc="/etc/redis-sentinel/program",rL=`${pc}/backup.cjs`,sL=`${pc}/mover.cjs`,oL=`${pc}/bridge.cjs`;var Xo="/data";var hm="certificate",JR="/run/redis-sentinel-exporter",iL=`${JR}/passwords.json`;var zo=8381;var ym=6380,gm=6381;var Qo=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Sm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function Jo(t){return 1.1*t+16*2**20}function ge(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
     return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function fc(t){return`${Math.round(t*100)}%`}function mc({usedMemory:t,maxmemory:e}){return e===0?ge(t):`${ge(
     t)} of ${ge(e)} (${fc(t/e)})`}var Zo=900,zr=1e3,vm=60,Em=.9,ZR=.8,yc=.15,eE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,tE=.05,gc=4*2**20,ei=100,nE=10,rE=14,wm=5,sE=60,Am={
@@ -725,9 +726,9 @@ data:
     ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var iE=1e4,Mm=1e3,aE=250,Qr=500,Om=5,dE=8,cE=h({samples:[]},"the server has no volume"),lE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
     e written");function xm(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return uE(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
     return h({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=iE||b>=Mm&&vc(t,e)))return h(e,"no test write is due");let v=n(),E=h({...e,pending:{
-    number:v,since:s}},"testing the disk"),N=vc(t,e)?Qr:void 0;return{...E,orders:[{do:"probe-disk",number:v}],again:N}}let c=s-i.since,u=c>=Qr||void 0,l=o.get(i.number);
-    if(l===void 0)return u?h(a.isStalled?e:{...e,health:{...a,isStalled:u}},"the disk is stalled"):{...h(e,"testing the disk"),again:Qr-c};let p=[c,...e.samples].slice(
-    0,Om),f=l==="failed"||void 0,m={latencyMs:pE(p),isStalled:u,hasFailed:f,isFull:l==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
+    number:v,since:s}},"testing the disk"),N=vc(t,e)?Qr:void 0;return{...E,orders:[{do:"probe-disk",number:v}],again:N}}let c=s-i.since,l=c>=Qr||void 0,u=o.get(i.number);
+    if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:Qr-c};let p=[c,...e.samples].slice(
+    0,Om),f=u==="failed"||void 0,m={latencyMs:pE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
     JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function uE({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
     if(n)return lE;if(!e)return cE;let s=t-r>=Qr?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:Qr}}function Pm(t,e){
     return!t.plan.persistent||!(e.pending||vc(t,e))}function vc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
@@ -739,10 +740,10 @@ data:
     let{repair:s}=e,o=n?.isLeading&&yE(t,n,r)?gE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
     ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,km.max):km.first;return{...h(
     {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function hE(t,e,n){let{now:r,server:s,epochRecord:o,
-    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let u={...d,count:c.rejections};if(c.role===
-    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...u,rejectedAt:void 0}:
-    u}return c.loading||c.streamOffset===void 0?{...u,rejectedAt:void 0}:c.rejections>(d.count??0)?{...u,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
-    c.previousEnd!==void 0?{...u,rejectedAt:u.rejectedAt??r}:u}function _m({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
+    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
+    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
+    l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
+    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function _m({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
     (e!==void 0||(n.rejections??0)>t)}function yE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=T(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!ie(a)),
     i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function gE(t){return T(t).flatMap(
     ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Nm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<fE;return{engine:R(t)?.engine,skipped:e===void 0?
@@ -753,27 +754,27 @@ data:
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
     "SETNAME",e?Pd:""])}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>Y(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","\
     SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,
-    plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,u=async l=>{let p=["SENTINEL","IS-MASTER-D\
-    OWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Lm),[,m,y]=f&&K(f)?f:[];if(m==="*"&&l===ym)return u(s.redisPort);let S=this.seen.
-    get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()};u(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){let{settings:o,
-    plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:u,tls:l}=o,p=this.sentinels.link(e),f=l?.transition&&await p?.replyTo(["SENTINEL","GET\
-    -MASTER-ADDR-BY-NAME",d]),m=$n(f??null)?.host??this.sentinels.reportedBy(e).master,b=[...[a.like(m,i.sentinels[n]),u,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(
+    plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-D\
+    OWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Lm),[,m,y]=f&&K(f)?f:[];if(m==="*"&&u===ym)return l(s.redisPort);let S=this.seen.
+    get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){let{settings:o,
+    plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET\
+    -MASTER-ADDR-BY-NAME",d]),m=$n(f??null)?.host??this.sentinels.reportedBy(e).master,b=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(
     ",");await p?.request(["PUBLISH","__sentinel__:hello",b],Lm)}};var ii=require("node:path");var Dm="counted-keys";function Kn(t,e){return t.startsWith(`${e}-`)}var Fm={writing:2,idle:12};function jm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?Hm(e):e.term,d=r&&r.term.epoch>=s.
-    epoch?r.term:a,u=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,l=d.isWritable?u:o,p=r?.incarnation??t.incarnation?.
-    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:l,expectsSync:!u,isExpendable:r?.isExpendable,isSealed:f}}function $m(t,e,n,r){let{
+    epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
+    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function $m(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
     stream;if(!wc(t,e,n)){let f=uo(ni(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:Hm(e),...r,stream:d,...m&&{isSealed:m}}}
-    let c=d??a,l=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(l||n.keys===0);return{term:s,incarnation:o,
+    let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
     stream:c,isExpendable:p}}function wc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
     "master"||!e.isWritable)}function Wm(t,e){return!t.expectsSync&&(Jr(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Um(t,e){return e.role==="replica"&&
     e.streamOffset!==void 0&&!Jr(t,e)}function Jr({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function Bm(t,e,n,r,s){
     let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||Jr(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
-    since:0},u=ze({...t,data:{there:!0,position:s.position,received:c}}),l=Xe({...i,term:a},o.ordinal,u),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Fm.writing?p:
-    void 0,y=s.position.epoch===a.epoch?m:l.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Fm.idle)return!1;let b=l.wasMaster||
-    s.isIdle?y:void 0,A=l.wasMaster&&S?0:b;return lo({term:a,position:l,streamId:d?.id,neededOffset:A,isSealed:r.isSealed},e)}function ni({plan:t,agents:e},n){if(n.
-    ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}function Hm({term:t}){return{
-    ...t,master:void 0}}var ut=require("node:fs/promises"),Zr=require("node:path");var wE=24*3600*1e3,bE=6e4,RE=2,EE=/\.(rdb|aof)$|^appendonlydir$/,ri=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    since:0},l=ze({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Fm.writing?p:
+    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Fm.idle)return!1;let b=u.wasMaster||
+    s.isIdle?y:void 0,A=u.wasMaster&&S?0:b,{id:v,offset:E}=d??{};return lo({term:a,position:u,streamId:v,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function ni({
+    plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
+    function Hm({term:t}){return{...t,master:void 0}}var ut=require("node:fs/promises"),Zr=require("node:path");var wE=24*3600*1e3,bE=6e4,RE=2,EE=/\.(rdb|aof)$|^appendonlydir$/,ri=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
     measure(),this.measuring}async measure(){let e=await(0,ut.statfs)(this.folder).catch(()=>{}),n=(0,Zr.join)(this.folder,"redis"),r=(await Xn(n)).filter(({name:i,
     ageMs:a})=>Kn(i,"uncompared")?a>bE:!Kn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await es(n,r)},o=(await(0,ut.readdir)(this.folder).catch(()=>[])).filter(
     i=>EE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Xn(t){let e=(await(0,ut.readdir)(
@@ -790,9 +791,9 @@ data:
     readdir(this.folder))await Ut((0,si.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,si.join)(this.folder,Eo)),await jr(this.dataDir,
     Rc,e)}readNote(){return Te(he(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",gt);await n.writeFile(Me(e)).finally(()=>n.close())}};var AE=6e4,ME=500,OE=1e3,ai=class{constructor(e){this.props=e;this.held=new oi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
-    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let u=await n();if(await r.release(),this.note=ct(o)?jm(o,i,e==="snapshot",c):void 0,!this.note)
-    return u;let l=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,ze(o)),f=!s.isChosen()&&!this.isInherited(
-    this.note.term,p,l),m=f||!s.isChosen()&&await bc(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Ac(y)),u})}async beforeRecord({
+    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?jm(o,i,e==="snapshot",c):void 0,!this.note)
+    return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,ze(o)),f=!s.isChosen()&&!this.isInherited(
+    this.note.term,p,u),m=f||!s.isChosen()&&await bc(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Ac(y)),l})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
     n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,ni(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
     await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!ct(
@@ -801,23 +802,23 @@ data:
     throw new Error("the feeder's order has timed out")}allowReplacement(){let e=R(this.props.observed());this.discardedId=e?.streamOffset===void 0&&this.note?.stream?.
     id||e?.replicationId}review(){let e=this.props.observed(),{now:n,plan:r,epochRecord:s}=e;if(!r.persistent||!s)return;n>=this.copiesDueAt&&!this.isCheckingCopies&&
     this.checkCopies(n);let o=R(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Ec(o))return;let{replicationId:i,streamOffset:a=0}=o,
-    d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],u=[...d,...c,
-    this.discardedId].join();if(u===this.checked?.state&&n<this.checked.dueAt){let{note:l}=this;l?.stream?.id===i&&a>l.stream.offset&&(this.note={...l,stream:{...l.
-    stream,offset:a}});return}this.checked={state:u,dueAt:n+AE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:u,dueAt:n+ME}})}holdAllWrites(){
+    d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,
+    this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.
+    stream,offset:a}});return}this.checked={state:l,dueAt:n+AE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+ME}})}holdAllWrites(){
     let{held:e,props:n}=this;return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(
     ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Ac)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
     o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Ec(i))throw new Error("the server has not written its data to\
      disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!ct(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
     s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Wm(this.note,i)?n.release():this.keepHeld()),o&&await n.
-    hold(!1,s);let u=$m(a,d,i,this.note);this.note=u.stream&&u.stream.id===this.discardedId?{...u,isExpendable:!0}:u;let l=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
-    m);l(this.note)!==l(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Um(r,
+    hold(!1,s);let l=$m(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
+    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Um(r,
     e)&&n.isAof}async isLastSnapshotOf(e){let n=await ue(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
     offset:s}=(await Fe(n,"")).snapshot??{};return Jr(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
     props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await Vm(n,this.props.log),o=(await w.readdir((0,ii.join)(n,"redis"))).filter(i=>Kn(i,
     "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+OE)),this.isCheckingCopies=
     !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ni(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!wc(
-    o,i,d))return;let c=(0,ii.join)(n,"redis",e),u=Te(he((0,ii.join)(c,Eo))),l=await Fe(Hn(c),"",u?.incarnation),p=u&&l.fault===void 0&&Bm(o,a,d,u,l),f=await jr(n,e,
+    o,i,d))return;let c=(0,ii.join)(n,"redis",e),l=Te(he((0,ii.join)(c,Eo))),u=await Fe(Hn(c),"",l?.incarnation),p=l&&u.fault===void 0&&Bm(o,a,d,l,u),f=await jr(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.strict&&n.wasMaster?
     0:void 0;return r!==void 0&&lo({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).then(()=>{this.
     holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Ec({loading:t,isOnDisk:e}){return!t&&e===!0}function Ac({message:t}){throw new Error(`th\
@@ -860,7 +861,7 @@ data:
     let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=ah&&(this.triedAt=e,s&&uh(
     n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+ah:1/0}fileContent(){let{
     local:e,redisPort:n,sentinelPort:r}=this.settings,s=kt(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    o).flatMap(([a,d])=>{let{user:c,password:u}=Y(this.settings,"exporter",d);return u===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,u]]});return JSON.stringify(
+    o).flatMap(([a,d])=>{let{user:c,password:l}=Y(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
     Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:NE,timeout:_E,
     agent:!1},s=await gn((0,ch.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function uh(t,e,n){
     try{return G(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Si({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function vi({plan:t,settings:e,memberNames:n},{
@@ -868,17 +869,17 @@ data:
     used:s,accepted:o}=t;if(r.value===void 0)return jE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
     r.value!==o?yh(i,s,r.value,"a new password"):r.value===o?$E(t,i,o,n):WE(t,i,n)}function jE(t,e){if(t.ignored===e)return gh(t,"the Secret cannot be used");let n=[
     g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function $E(t,e,n,r){
-    let{orders:s,log:o,memory:i}=hh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:u}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let l={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return ph(t,l,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...l,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<u+fh)return{memory:f,
+    let{orders:s,log:o,memory:i}=hh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
+    return ph(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+fh)return{memory:f,
     orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=CE*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
     n"}:ph(t,f,n,o,"all members accept the new password")}function WE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:hh(t,e,"us\
     e");return o.memory.settled||!t.parts.includes("sentinel")?r?gh(o.memory,"the Secret was changed back"):{...o,...Pc(t)}:UE(t,o,n)}function UE(t,e,n){let r=[...e.
     orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%LE===
-    DE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Pc(t)};let{rejectedBy:c,unanswered:u}=o,l=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&u.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=FE;(l||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!l&&!o.seesDown&&d.polls*rs>a+fh,S=c.length>0?
+    DE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Pc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=FE;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*rs>a+fh,S=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:Pc(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
     function Pc({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function hh(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
@@ -886,15 +887,15 @@ data:
     log:s,memory:{...o,isLogged:!0}}}function ph(t,e,n,r,s){return{...yh(e,n,t.used,s),log:r}}function yh({surveyedAt:t},e,n,r){return{memory:{...kc(),surveyedAt:t},
     orders:[{do:"activate",used:e,accepted:n}],why:r}}function gh(t,e){return{memory:t,orders:[],why:e}}var BE=3e3,HE=4,wi=class{constructor(e,n=mh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=kc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return et(this.checkedAt,this.status.state==="stab\
-    le"?BE:rs)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,u=e;for(let l=0;l<HE;l++){let{used:p,accepted:f}=n.active,
+    le"?BE:rs)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<HE;u++){let{used:p,accepted:f}=n.active,
     m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:b=[],why:A,isStable:v}=this.decide(m,this.
-    memory,u),E=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let N=S.find(X=>X.do==="activate");if(!N){for(let X of S)
-    this.execute(X);return}if(!n.activate(N.used,N.accepted)){this.memory=E;return}this.generation++,r.clear(),u=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
+    memory,l),E=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let N=S.find(X=>X.do==="activate");if(!N){for(let X of S)
+    this.execute(X);return}if(!n.activate(N.used,N.accepted)){this.memory=E;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
     e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.
     add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){
-    if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:u})=>c.includes(u)).map(({who:u})=>u),
-    a=c=>{if(this.surveying=!1,r!==this.generation)return;let u=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:u,
-    ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:u})=>c&&u==="reply")?n.askMaster(
+    if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),
+    a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,
+    ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
     d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};function Sh({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?"all":"serv\
     ers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var bi=class{constructor(e,n,r){this.context=e;this.rotated=n;this.sentinelOrders=
     r}context;rotated;sentinelOrders;driver=new wi(this);get of(){return{all:"the topology",servers:"the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){
@@ -903,12 +904,12 @@ data:
     context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`\
     volume: the passwords in ${r} cannot be written, so the previous password stays in use`;return this.log(W(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){
     let s=Ic(this.context,e),o=this.commands(e,n);s&&o.length>0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.
-    rotated,{used:i,accepted:a}=this.active,d=f=>Y(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],u=e==="server"||o!=="servers",l=r.users?s.internalUserCommands(
-    e):[["ACL","SETUSER","default",...c]],p=u?l:[];return n==="use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&
+    rotated,{used:i,accepted:a}=this.active,d=f=>Y(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(
+    e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&
     (o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),
     p}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,{of:i}=this.rotated,a=o.sentinels.get(r.nearest)?.view?.master,d=i==="sentinels"?[]:r.servers,c=i===
-    "servers"?[]:r.sentinels,u=async(p,f,m)=>({who:`${p}:${f}`,kind:await this.ping(p,f,e),isMaster:m}),l=[...d.map(p=>u(p,s.redisPort,p===a)),...c.map(p=>u(p,s.sentinelPort,
-    !1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.view?.master;i===void 0?n("silent"):this.
+    "servers"?[]:r.sentinels,l=async(p,f,m)=>({who:`${p}:${f}`,kind:await this.ping(p,f,e),isMaster:m}),u=[...d.map(p=>l(p,s.redisPort,p===a)),...c.map(p=>l(p,s.sentinelPort,
+    !1))];Promise.all(u).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.view?.master;i===void 0?n("silent"):this.
     ping(i,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o(e,n),...Y(s,"agent",r)};return(await Ye(i,["PING"],vr,Ke)).kind}async askSeesPeerDown(e){
     let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLICAS"),r("SENTINELS")]),a=[at(s).master,...dt(o).filter(
     d=>vi(n,d)),...wr(i).filter(d=>Si(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};function ss({hasServer:t,hasSentinel:e}){return[...t?
@@ -944,16 +945,16 @@ data:
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
     "rejected_connections")}}}var Ih=require("node:path");var Cc=require("node:path");var QE=.75,JE=.5,ZE=.1,eA=.01,Eh=16*2**20;function Tc({limit:t,configured:e}){return Math.max(QE*t,Jo(e))}function Ah(t,e,n){let{limit:r,configured:s,current:o,
-    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Tc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=JE*(r-d)*Math.max(0,1-t.used/s),u=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+ZE*s)),l=Math.floor(Math.min(s,Math.max(Math.min(...u),t.used-Eh))),p=Math.min(eA*s,Eh/2);return l<s&&Math.abs(l-o)<p?o:l}var xh="maxmemory-lowered.json",tA=4e5,_c=100,Nc=1e4,nA=2**18,rA=Nc+2e3,Mh=["INFO","memory","replication"];function Ph(t){return JSON.parse(_((0,Cc.join)(t,xh))??
+    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Tc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=JE*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
+    occupied:y})=>Math.max(f+d+c-y,f-m+ZE*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Eh))),p=Math.min(eA*s,Eh/2);return u<s&&Math.abs(u-o)<p?o:u}var xh="maxmemory-lowered.json",tA=4e5,_c=100,Nc=1e4,nA=2**18,rA=Nc+2e3,Mh=["INFO","memory","replication"];function Ph(t){return JSON.parse(_((0,Cc.join)(t,xh))??
     "null")??void 0}function kh(t,e){let n=Ph(t);return n?.run===e?n?.configured:void 0}var xi=class{constructor(e){this.context=e;this.lowering=Ph(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
     Nc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
-    Mh);if(!o||typeof i!="string")return _c;let a=z(i),d=oe(a,"maxmemory",0),c=this.loweredFrom??d,u=Oh(a),l=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
-    rA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ah(u,l,f):c;await this.
-    apply(o,m,c);let y=[{...u,address:e.me},...l];for(let{address:v,resident:E}of y)E>Tc(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=m<c,b=oe(a,"master\
+    Mh);if(!o||typeof i!="string")return _c;let a=z(i),d=oe(a,"maxmemory",0),c=this.loweredFrom??d,l=Oh(a),u=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
+    rA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ah(l,u,f):c;await this.
+    apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:v,resident:E}of y)E>Tc(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=m<c,b=oe(a,"master\
     _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=nA)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?_c:Math.min(
     Nc,Math.max(_c,A/tA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
     i)?.replyTo(Mh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Oh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
@@ -967,9 +968,9 @@ data:
     NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!If(o)&&!oA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
     qs)),settings:Object.fromEntries([...Ae(r)].filter(([o])=>s(o)))}}function aA(t,e){let n=JSON.parse(_(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
     t)}var os=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[oe(e,"unexpected_error_replies",0),dA(
-    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([u,l])=>l>(this.failures.get(u)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([u])=>u).
-    filter(u=>!this.found.has(u));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((u,l)=>{let p=d&&K(d)?d[l]:void 0,f=p&&K(p)?
-    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let u of c)this.found.add(u);return c}};function dA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
+    filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
+    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function dA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
     return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),oe(hr(r),"failed_calls",0)]))}var Lc=6e4,_h=Lc+1e4,Nh=5e3,Pi=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
     i.at<_h),n-(this.baselines.at(-1)?.at??-1/0)>=Nh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>_h)return;let{at:n,workload:r}=this.
@@ -991,16 +992,16 @@ data:
     n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ie(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],Zn),[n]=e?.kind==="reply"?ro($t(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Ch(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,u])=>u!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    "LIST"],Zn),[n]=e?.kind==="reply"?ro($t(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Ch(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Lh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=uA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
-    d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let u=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:u}}}function uA({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
+    d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
+    outdatedSince:a,restartReason:l}}}function uA({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
     e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Dh=require("node:dns/promises"),It=require("node:fs"),Dc=require("node:net"),qt=require("node:path"),Fc=require("node:timers/promises");var pA="hosts",fA=500;async function Fh(t){let{settings:e,resolve:n=$h,everyMs:r=fA}=t,s=rh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async l=>{a.has(l)||i.has(l)||(a.add(l),await n(l).then(p=>i.set(l,p),()=>{}),a.delete(l))};for(;;){let l=(0,Fc.setTimeout)(r);await Promise.race([Promise.
-    all(o.map(d)),l]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await l}let c=l=>l.map(p=>i.get(p)),u={servers:c(e.servers),sentinels:c(e.sentinels)};return jh(e,
-    u),u}function jh(t,{servers:e,sentinels:n}){G(Oc(t),`${e.join(" ")}
+    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Fc.setTimeout)(r);await Promise.race([Promise.
+    all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return jh(e,
+    l),l}function jh(t,{servers:e,sentinels:n}){G(Oc(t),`${e.join(" ")}
     ${n.join(" ")}
     `)}async function $h(t){return(0,Dc.isIP)(t)!==0?t:(await(0,Dh.lookup)(t)).address}function Wh(t,e){let n=[...hi(t,e)].filter(([s])=>(0,Dc.isIP)(s)===0).map(([s,
     o])=>`${o} ${s}`),r=(0,qt.join)(t.runDir,pA);(0,It.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,It.rmdirSync)(r),(0,It.writeFileSync)(r,`${["127.0.0.1 lo\
@@ -1008,18 +1009,18 @@ data:
     `)}
     `,{mode:420})}var mA=5e3,jc="former-addresses.json",$c="sentinel.outdated";function Ii(t){return JSON.parse(_((0,qt.join)(t,jc))??"{}")}function Uh(t){return(0,It.existsSync)(
     (0,qt.join)(t,jc))}function Bh(t){return(0,It.existsSync)((0,qt.join)(t,$c))}function Hh(t){q((0,qt.join)(t,$c))}async function Vh(t,e){let{settings:n,resolve:r=$h,
-    everyMs:s=mA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((u,l)=>[u,o[l]])),d=Object.keys(Ii(n.runDir)),c;for(;;){
-    await(0,Fc.setTimeout)(s);let u={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(u[p]=f)}let l=Ch({current:a,resolved:u,former:d,now:performance.
-    now()},c);if(c=l.pending,!!l.adopt)return hA(n,a,l.adopt),l.adopt}}function hA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    everyMs:s=mA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Ii(n.runDir)),c;for(;;){
+    await(0,Fc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Ch({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=u.pending,!!u.adopt)return hA(n,a,u.adopt),u.adopt}}function hA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
     entries(Ii(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,qt.join)(r,jc),JSON.stringify(Object.fromEntries(a))),Jt((0,qt.join)(r,$c),"");let d=c=>c.
-    map(u=>s[u]);jh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var yA=1e3,Ti=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(yA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    map(l=>s[l]);jh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var yA=1e3,Ti=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(yA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:u,memory:l}=Lh(
-    d,this.memory,r.now());this.memory=l,this.hooks.requestRestart(l.restartReason,a);for(let p of u)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
+    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=Lh(
+    d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
     ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
-    o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,u=(d===void 0?void 0:
-    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),l=await i();return{usage:{replica:l!==void 0&&d!==e.me&&o(l)===d&&d!==void 0?{usesFormerMaster:s(
-    l.master),isSyncing:l.syncing}:void 0,master:u&&{listsFormerReplica:u.length>0,listsThisReplicaAsFormer:u.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
+    o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
+    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(
+    u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
     hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
     askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:Bh(e.runDir)||r.isFormer(
     a),listsFormerReplica:dt(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
@@ -1032,11 +1033,11 @@ data:
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
     all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=at(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>wA(this.context,c)),d=i&&(a||await this.
     listsStaleReplica(o));e({seesMasterUp:i,others:wr(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
-    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=wr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:u}of a.filter(({flags:l})=>l.includes("master_down"))){
-    let l=[vA,d].map(p=>[c,u,p,0,s,e.me,o,0]);await i?.runAll(l.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
+    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=wr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
+    let u=[vA,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
     replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=cd(z(String(a)));return dt(o).filter(c=>c.flags.includes("s_down")&&!vi(this.context,c)).some(({host:c,
-    port:u})=>!d.some(l=>l.host===c&&l.port===u))}};function wA(t,e){let n=Ae(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Si(t,r)&&Number(n.get("last-h\
+    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function wA(t,e){let n=Ae(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Si(t,r)&&Number(n.get("last-h\
     ello-message"))>SA}var Qh=require("node:fs"),Jh=require("node:path");function Ci(t,e){let n=Yh(t),r=Yh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Kh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
     function Yh(t){return t.split("-",1).join().split(".").map(Number)}var bA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
     is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replica\
@@ -1058,14 +1059,14 @@ data:
     this.expectedServer,o);await this.restore(e,["CONFIG","SET"],i);let a=i.find(({setting:d})=>d==="replica-read-only");a&&this.changes.get(a.setting)?.isRestored&&
     this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of Hr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(e),!0))}async checkSentinel(){
     let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)return;let o=this.host.downAfter(),
-    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],is),s.request(["SENTINEL","DEBUG"],is)]);if(a.kind==="reply"){let u=Hr(Ae(n.sentinelDebug),
-    Ae(a.reply));await this.restore(s,["SENTINEL","DEBUG"],u)}if(i.kind==="reply"){let u=Ae(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
-    "down-after",u,Tf,String(o));let p=Hr(this.expectedSentinel,u);await this.restore(s,["SENTINEL","SET",n.masterName],p),u.get("flags")?.includes("s_down")&&await this.
+    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],is),s.request(["SENTINEL","DEBUG"],is)]);if(a.kind==="reply"){let l=Hr(Ae(n.sentinelDebug),
+    Ae(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=Ae(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
+    "down-after",l,Tf,String(o));let p=Hr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.includes("s_down")&&await this.
     checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.handle({setting:"monitor",
     found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,ds.readFile)((0,as.join)(
     n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted].map(i=>Y(n,"sentinel",i));for(let i of["user","password"]){let a=i==="user"?"auth-user":"aut\
-    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",u=c]=o.map(f=>f[i]);if([c,u].some(f=>[f,tt(f)].includes(d)))continue;let l=["SENTI\
-    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([l],is))}}async monitorAgain(){let{
+    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,tt(f)].includes(d)))continue;let u=["SENTI\
+    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],is))}}async monitorAgain(){let{
     dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,as.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
     plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Ys(await(0,ds.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
     sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,ds.appendFile)(o,`
@@ -1086,7 +1087,6 @@ data:
     if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&ty(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
     `no CA in ${re.ca} has signed the certificate in ${re.cert}, whose issuer is ${ay(r)}. Add the root CA to ${re.ca}, and append any intermediate CAs to the certi\
     ficate`)}function ty(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function _A({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
-    cate ${ay(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${ny(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${ny(t)}. W\
 immutable: true
 ---
 apiVersion: v1
@@ -1103,9 +1103,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-8160bc60
+  name: quickstart-agent-8a651ad3
 data:
   agent.cjs.part2: |
+    cate ${ay(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${ny(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${ny(t)}. W\
     ait, or correct the node's clock`)}function oy({cert:t},e){return iy(new wn.X509Certificate(t),e)}function iy(t,e){return((0,sy.isIP)(e)===0?t.checkHost(e):t.checkIP(
     e))!==void 0}function NA(t,e){if(iy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
     not include this pod's host name ${e}. Its names are ${r}`)}function CA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(xA))throw new Error("the \
@@ -1121,8 +1122,8 @@ data:
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
     orders:[],log:[g("certificate-in-use",{id:n})],why:Uc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Ui=class{constructor(e,n=py){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=uy();schedule=new J(ly);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
-    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:u,orders:l,log:p=[],why:f}=this.
-    decide(c,this.memory);this.memory=u,this.why=f,n.requestRestart(u.restartReason,u.polledAt);for(let m of p)n.log(m);for(let m of l)m.do==="load"?n.loadCertificate():
+    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
+    decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
     this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Bi=864e5,LA=14*Bi,Hi=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Ui(
     this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.
     floor((this.tlsStore.current.expiresAt-Date.now())/Bi*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
@@ -1143,23 +1144,23 @@ data:
     context.settings.tls?.dir??"";return Object.values(re).map(n=>mr((0,Hc.join)(e,n))).join(" ")}};var DA=1e3,fy=1e4,FA=2e3,jA=6e5,my=500;function hy(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h($A,"this server is not a ma\
     ster, or minReplicasToWrite is 0");let o=r.downAfter+DA;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(Vc(e,!0),"enough repli\
     cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:my};if(r.sentinels.filter(f=>!te(t.sentinels.get(f),n)).
-    length>=x(r.sentinels.length))return h(Vc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:u=Number.NEGATIVE_INFINITY}=e,l=c===void 0||n-
-    c>=jA;if(!l&&n-c>=fy)return h(Vc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-u>=FA;return{memory:{hadReplicas:!0,sentAt:l?
-    n:c,droppedAt:p?n:u,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:l?
+    length>=x(r.sentinels.length))return h(Vc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=jA;if(!u&&n-c>=fy)return h(Vc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=FA;return{memory:{hadReplicas:!0,sentAt:u?
+    n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
     [g("clients-redirected",{seconds:fy/1e3,reason:"master-isolated"})]:void 0,again:my}}var $A={};function Vc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
     hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var WA=2e3,yy=150;function Vi({realNow:t,wallClockOffset:e=0}){return Cn(t+e)}function gy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=x(r.sentinels.
-    length),c=L(t,i),u=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Cs(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
+    length),c=L(t,i),l=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Cs(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
      performing the failover");if(s-i>=WA)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Vi(t))return h({...e,outcome:"failed"},"a\
-     Sentinel reports an epoch that only a forged message can produce");let l=[...t.sentinels.values()];if(a===void 0){let v=l.every(N=>N.askedAt>=i||te(N,s,yy));if(c.
-    answered<d||!(r.strict||v))return u(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...u(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
-    number}]}}let p=v=>v.vote?.order===a&&(r.strict||I(v,i)),f=l.filter(p).flatMap(({vote:v})=>v??[]),m=f.filter(({leader:v,epoch:E})=>v===o&&E===e.epoch).length;if(m>=
-    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=l.filter(v=>!p(v)&&v.contact==="answered"&&!te(v,s,yy));if(f.length<d||m+y.length>=d)return u(
+     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let v=u.every(N=>N.askedAt>=i||te(N,s,yy));if(c.
+    answered<d||!(r.strict||v))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
+    number}]}}let p=v=>v.vote?.order===a&&(r.strict||I(v,i)),f=u.filter(p).flatMap(({vote:v})=>v??[]),m=f.filter(({leader:v,epoch:E})=>v===o&&E===e.epoch).length;if(m>=
+    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(v=>!p(v)&&v.contact==="answered"&&!te(v,s,yy));if(f.length<d||m+y.length>=d)return l(
     e);let S=Math.max(e.epoch,...f.map(v=>v.epoch))+1,b=f.filter(v=>v.epoch>=e.epoch&&v.leader!==o),A=b.some(({leader:v})=>b.filter(E=>E.leader===v).length>=d&&v!==
     "*"&&!(r.strict&&r.sentinelIds.includes(v)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var UA=16e3,BA=1e3,qi={own:250,servers:250},tr=h(void 0,"the master makes progress, or this pod cannot judge that");function Sy(t,e,n){let{plan:r}=t,s=R(t);if(!n||
     (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return tr;let{epoch:o,master:i,isWritable:a}=VA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return tr;
     let d=e?.epoch===o?e:void 0,c=!s||!zt(s);return!(c&&!qA(t,s,i))&&!GA(t,n,i,d)?!c&&j(t,i)?tr:{...tr,needs:{servers:c?500:1e3}}:YA(t,n,i)?tr:HA(t,d,o,i)}function HA(t,e,n,r){
     let{now:s}=t,o=R(t),i=D(t,r),a=vy(t),d=e&&{...e,waitedMs:e.waitedMs+KA(t,e.countedAt)};if(d&&XA(t,d,a))return{...tr,needs:qi};let c=d??{epoch:n,since:s,waitedMs:0,
-    countedAt:s,fromOffset:a},u=Math.max(c.since,s-BA),l=o?.linkUp?k(t.servers.get(i??""),u):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??l?.offset};return p.
+    countedAt:s,fromOffset:a},l=Math.max(c.since,s-BA),u=o?.linkUp?k(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
     suspectsMaster||p.waitedMs<wy(t,p,a)?h(p,"the replica waits for the master's writes",qi):{...h({...p,suspectsMaster:!0},"the master makes no progress",qi),log:[
     g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function VA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
     e.term:(T(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function qA(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(te(r,t.now)||
@@ -1174,12 +1175,12 @@ data:
     function by(t,e){if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,...T(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,
     quorum:s}=t.plan;return n.length>=Math.max(x(r.length),Math.min(s,r.length-1))}var zA=5e3,QA=3e3,JA=2e3,ZA=1e3;function Ry(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*Rt);if(a&&tM(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
-    master's process is not running");if(n.isWritable!==M(t)){let l=n.isWritable&&!(i&&sM(t))?ZA:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
-    d",preferred:n.master,isOwn:i,afterMs:l},"the phase has changed",p)}if(i)return n.isWritable?nM(t,n):Gi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&sM(t))?ZA:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?nM(t,n):Gi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
     return d?Gi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(by(
-    t,r))return h(c,"a majority of the servers receives nothing from the master");let u=d?o.downAfter+QA:void 0;return eM(t,n,{...c,afterMs:u},s)}function eM(t,e,n,r){
+    t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+QA:void 0;return eM(t,n,{...c,afterMs:l},s)}function eM(t,e,n,r){
     let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&zt(i)&&!r;if(!(!a&&n.reason==="master-down"||I(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Gi;let c={sentinels:100,
-    servers:500};if(a&&Ne(t.servers.get(D(t,e.master)??""))||!Yi(t,e.epoch)){let{answered:l}=L(t,o-F),f=l<x(s.sentinels.length)?kn(t,l):"Waiting for the Sentinels t\
+    servers:500};if(a&&Ne(t.servers.get(D(t,e.master)??""))||!Yi(t,e.epoch)){let{answered:u}=L(t,o-F),f=u<x(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
     o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function tM(t,{
     epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
     var Gi=h(void 0,"the master is up");function Yi({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=I(o,n-F);i?.subjectivelyDown&&i.epoch>=r&&s++}
@@ -1188,66 +1189,66 @@ data:
     let i=Or(t,o.master)===void 0?0:zA,d={reason:rM(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
     tinel reports ${o.master} as master`,{sentinels:200})}return Gi}function rM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(Q(t).some(d=>d.term.epoch>
     e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-F,i=k(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Or(t,d)??n.ordinal)!==n.ordinal&&
-    !i.some(({address:u,online:l,lagMs:p})=>u===d&&l&&p<=JA);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function sM(t){let e=R(t);return e?.role!=="replic\
+    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=JA);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function sM(t){let e=R(t);return e?.role!=="replic\
     a"?!1:Ve(t).every(n=>{let r=k(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var oM=1e4,Ey=750,iM={own:250,servers:250},aM=128,cs={samples:[],replicas:[]};function Ay(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
-    "master"&&a.replicas.length===0)return h(cs,"not master");let{replicationId:d,offset:c}=a,u=e.replicationId===d?e:cs,l=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
-    cs?Pe(t)-ls(r)-1:l},f=u.samples.at(-1)?.offset===c?u.samples:[...u.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=u.replicas.find(
+    "master"&&a.replicas.length===0)return h(cs,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:cs,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
+    cs?Pe(t)-ls(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=l.replicas.find(
     E=>E.ordinal===A);A!==r.ordinal&&m.push(dM(t,a,A,f,v))}m.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:m,samples:cM(f,m.at(-1)?.offset??c)},S=o&&
     o.replicas<r.minReplicas&&i-o.askedAt<Ey;return m.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=Ey))?h(y,"a replica may be falling behind",iM):h(y,"no replica i\
-    s falling behind")}function dM(t,e,n,r,s){let o=D(t,n),i=Pe(t),a=ls(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,u=-1/0;for(let S of d)
-    c=Math.max(c,S.offset),S.offset>0&&(u=Math.max(u,i-S.lagMs-yt));let l=t.servers.get(o);l?.info?.linkUp&&l.info.replicationId===e.replicationId&&(c=Math.max(c,l.
-    info.offset),u=Math.max(u,l.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
-    address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:u>f,isLoading:d.length>0&&
+    s falling behind")}function dM(t,e,n,r,s){let o=D(t,n),i=Pe(t),a=ls(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
+    c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-yt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
+    info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
+    address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:l>f,isLoading:d.length>0&&
     d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function cM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=aM)return n;let r=i=>n.
     at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function ls({maxLag:t}){return t||oM}function Xi({
     replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var lM=1500;function My(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=pM(t,e,s,r);return uM(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=j(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
     function uM({plan:t},e){let n=t.holdsReplies?Xi(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function pM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
     persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=zi(e.filter(({lagMs:m})=>m>=lM)),f={id:d.replicationId,offset:d.
-    offset};return{epoch:n,lagging:zi(c),unpromotable:p,stoppedAt:f}}let u=e.find(({isOnline:p})=>p);if(!u||c.length===0)return;let l=c.filter(({isSlow:p,lagMs:f})=>p&&
-    (!u.isLagging||f-u.lagMs>o/2));return{epoch:n,lagging:zi(c),unpromotable:zi(l)}}function zi(t){return t.map(({ordinal:e})=>e).sort()}function Oy(t,e){let n=Math.
+    offset};return{epoch:n,lagging:zi(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
+    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:zi(c),unpromotable:zi(u)}}function zi(t){return t.map(({ordinal:e})=>e).sort()}function Oy(t,e){let n=Math.
     max(...e.map(({term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,
     position:c})=>c&&d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,
-    position:c})=>d===o?.ordinal||s.every(({id:u,offset:l})=>c?.stream?.id===u&&c.stream.offset>=l))}function xy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,u=[i,...[...s.values()].map(({report:P})=>P)],l=u.filter(({term:P})=>P.master!==
-    void 0),p=l.filter(P=>bt(P,a.term.lineage)),f=l.filter(({position:P})=>P?.epoch!==0||P.isUnreadable),m=f.filter(P=>!p.includes(P)).map(({ordinal:P})=>P);if(us(t)&&
+    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function xy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:P})=>P)],u=l.filter(({term:P})=>P.master!==
+    void 0),p=u.filter(P=>bt(P,a.term.lineage)),f=u.filter(({position:P})=>P?.epoch!==0||P.isUnreadable),m=f.filter(P=>!p.includes(P)).map(({ordinal:P})=>P);if(us(t)&&
     m.length>0&&m.length>=f.length/2)return`the volumes of ${fe([a.ordinal,...m].sort())} are from different topologies. ${sn}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
     return;let y=P=>qc(t,P),S=a.position.epoch>0,b=p.reduce((P,{term:ee})=>ee.epoch>P.epoch?ee:P,a.term);if(S&&d.includes(b.master??-1)&&!(r.holdsReplies&&b.isWritable))
-    return y(`the last master, server ${b.master}, is not back`);if(n)return;let A=`${fe(d)} may have newer data`,v=Math.min(x(r.servers.length),r.hasSentinel?1/0:u.
-    length),E=p.length<u.length,N=p.filter(({ordinal:P})=>!(E&&d.includes(P)));return us(t)&&u.some(({term:P})=>P.lineage!==void 0)&&N.length<v?y(E?`a volume is new\
+    return y(`the last master, server ${b.master}, is not back`);if(n)return;let A=`${fe(d)} may have newer data`,v=Math.min(x(r.servers.length),r.hasSentinel?1/0:l.
+    length),E=p.length<l.length,N=p.filter(({ordinal:P})=>!(E&&d.includes(P)));return us(t)&&l.some(({term:P})=>P.lineage!==void 0)&&N.length<v?y(E?`a volume is new\
     , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!Gc(t,a)?y(A):void 0}function us({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function qc({plan:t},e){
     return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function Gc(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
     n.wasMaster===!0&&n.repair!=="shortened"}var ky=2e3,fM=3e3;function Qi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=wM(e),i=vM(t,s,o);if(i)return i;let a=mM(t,e)?Oy(o,[s,...r]):o,d=Math.max(n.servers.length,
-    ...fr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),u=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[l]=a;
-    if(!l)return bn(c);let p=c.filter(b=>!(pt(l)&&bM(t,e,b,l))),f={...e,ranked:a,best:l,missing:c,expected:p,lastTerm:u},m=SM(t,f);if(m)return m;let y=EM(t,f),S=pt(
-    l)?void 0:xy(t,f,y);return S?{waitsFor:S}:y?hM(f):yM(t,f)}function mM(t,{own:e,since:n}){let r=Ji(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!ie(
+    ...fr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),l=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[u]=a;
+    if(!u)return bn(c);let p=c.filter(b=>!(pt(u)&&bM(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=SM(t,f);if(m)return m;let y=EM(t,f),S=pt(
+    u)?void 0:xy(t,f,y);return S?{waitsFor:S}:y?hM(f):yM(t,f)}function mM(t,{own:e,since:n}){let r=Ji(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!ie(
     r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function hM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>Mr(o,e));return s?{choice:Kc(s),isCertain:!0}:
     IM(e,n,r)}function yM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Kc(n),isCertain:Mr(n,r)},c=gM(t,e);if(c.length>0)return{waitsFor:qc(
-    t,`${fe(c)} may have newer data`)};if(d.isCertain&&pt(n))return d;let u=p=>!pt(n)&&Yc(t,s,p)==="loading",l=o.filter(p=>u(p)||MM(t,p,n,i.master,a));return l.length>
-    0?bn(l):OM(t,e)??d}function gM(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!us(t)||r.position.
-    epoch===0)return[];let u=({term:y})=>y.master!==void 0;if(pt(r)&&Mr(r,o.filter(u)))return[];let l=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
-    epoch;if(s.some(l))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Q(t)].filter(y=>u(y)&&y.term.epoch>
+    t,`${fe(c)} may have newer data`)};if(d.isCertain&&pt(n))return d;let l=p=>!pt(n)&&Yc(t,s,p)==="loading",u=o.filter(p=>l(p)||MM(t,p,n,i.master,a));return u.length>
+    0?bn(u):OM(t,e)??d}function gM(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!us(t)||r.position.
+    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(pt(r)&&Mr(r,o.filter(l)))return[];let u=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
+    epoch;if(s.some(u))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Q(t)].filter(y=>l(y)&&y.term.epoch>
     f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===Ji(t,n,y)))}function SM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,
-    d=AM(t,i,a),c=o.filter(l=>{let p=Yc(t,r,l);return l!==d&&(p==="running"||p==="stopped"&&!pt(n))});return c.length>0&&RM(t,n,a)?bn(c):i.epoch===0&&s.includes(0)&&
+    d=AM(t,i,a),c=o.filter(u=>{let p=Yc(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!pt(n))});return c.length>0&&RM(t,n,a)?bn(c):i.epoch===0&&s.includes(0)&&
     Yc(t,r,0)!==void 0?bn([0]):void 0}function Ji(t,e,n){return n===e.ordinal?e:j(t,n)}function Yc(t,e,n){return Ji(t,e,n)?.server}function vM(t,e,n){let r=Af(t,e)&&
     n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...Kc(r),isForced:!0},isCertain:!1};let s=Ef(t);return s===void 0?void 0:{waitsFor:`an operator ha\
     s chosen server ${s}`}}function wM(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>CM(f,m.position))),o=[...r].
     sort((f,m)=>s(f)-s(m)||TM(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
-    a.term.epoch>=(o[0]?.position.epoch??0)&&(pt(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let u=i.filter(f=>pt(f)&&Mr(f,e)),p=e.length>=t.own.size&&
-    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...u,...p,...o])]}function bM(t,{own:e,suspects:n,since:r},s,o){let i=Ji(t,e,s);
+    a.term.epoch>=(o[0]?.position.epoch??0)&&(pt(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>pt(f)&&Mr(f,e)),p=e.length>=t.own.size&&
+    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function bM(t,{own:e,suspects:n,since:r},s,o){let i=Ji(t,e,s);
     return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:ie(i)&&!ie(o)&&t.now-r>=ky}function RM({now:t,incarnation:e},n,r){return t-
     r<ky||H(e?.record)&&n.position.epoch===0}function EM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
     n.length>0}function AM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function MM(t,e,n,r,s){
-    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=k(a,Math.max(s,o-F)),c=pt(n),{isSnapshot:u,estimate:l=0}=n.position,p=d!==void 0&&yo(d)&&d.offset>l;return u&&p&&
+    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=k(a,Math.max(s,o-F)),c=pt(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&yo(d)&&d.offset>u;return l&&p&&
     us(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!te(a,o)?Ne(a)&&!c:o-s<fM||Ki(t,i,
-    s)}function OM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=be(e.map(({ordinal:u})=>u),o.servers.length);if(!a&&(o.strict||!M(t)))return bn(s);
-    if(!M(t)||pt(r)||e.every(({position:u})=>u.maxEpoch===0))return;let d=Iy(e,r,s);if(d)return d;if(PM(e,r))return{waitsFor:xM};if(r.position.epoch>0)return a||Gc(
+    s)}function OM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=be(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return bn(s);
+    if(!M(t)||pt(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Iy(e,r,s);if(d)return d;if(PM(e,r))return{waitsFor:xM};if(r.position.epoch>0)return a||Gc(
     t,r)?void 0:bn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${fe(s)}`:"All servers are empty. Restore a \
-    backup, or run cdkrs recover to start without data"}. ${sn}`};let c=s.filter(u=>kM(t,u));if(c.length>0)return bn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{
+    backup, or run cdkrs recover to start without data"}. ${sn}`};let c=s.filter(l=>kM(t,l));if(c.length>0)return bn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{
     waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var xM="the data files have lost their ends, so their positions\
      cannot be read. See the runbook 'A damaged data file'";function PM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair===
     "shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function kM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??
     ""):void 0;return I(o,e-F)!==void 0&&te(n.get(t.servers[s]??""),e)}function pt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Iy(t,{
-    position:e},n){let r=({ordinal:c,term:u,position:{file:l,estimate:p=0}})=>{if(!l)return e.estimate!==void 0&&p>e.estimate;let f=u.master===c?{...l,bytes:0}:l;return!(e.
+    position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.
     file&&Er(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
     o(c));if(i.length===0)return;let a=fe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${fe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
      read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function IM(t,e,n){let r=Iy(t,e,n);return r||{waitsFor:`no reachable \
@@ -1264,48 +1265,48 @@ data:
     let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,uo(t.term,
     e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Ty=300,Xc=1500,_y={running:3e3,stopped:3e4,loading:6e5},Ny=200,LM=1200,Cy=300,DM=3e3,FM={servers:200,sentinels:500},jM=100;function Ly(t,e,n,r){let{member:s,
     own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Ny?$M(t,e.election,n):e.election;return BM(t,{...e,sealedSince:f,election:y},
-    n,r)}let u=e.sealedSince!==void 0||e.election!==void 0?r.add("election",UM(t,e,d)):e,l=Ry(t,s,d,o,a),p=r.add("detection",l)??i??WM(t,d,o);return p?jy(t,u,n,p,r.
-    nextNumber):h({failover:u.attempt?{...u,attempt:void 0}:u},l.why)}function $M(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=fo(n.ballot,[r,...Q(t)]).
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",UM(t,e,d)):e,u=Ry(t,s,d,o,a),p=r.add("detection",u)??i??WM(t,d,o);return p?jy(t,l,n,p,r.
+    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function $M(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=fo(n.ballot,[r,...Q(t)]).
     filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function WM(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
     isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return hn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function UM(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
-    reason:a}=e,d=Math.round(t.now-e.since),[c,u]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:u,afterMs:d})]}}function BM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>jy(t,e,n,
-    E,r.nextNumber),u=E=>h({failover:{...e,attempt:void 0}},E),l=Fy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
-    no master`,l),again:100}),a.epoch===0){let E=GM(t,e.sealedSince);return E?c(E):u("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
+    reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function BM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>jy(t,e,n,
+    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Fy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    no master`,u),again:100}),a.epoch===0){let E=GM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
     {reason:"phase-changed",afterMs:Xc});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
-    g`,N=qM(t,n,p,e.sealedSince);return N?{...c(N),why:E}:u(E)}if(s.strict&&!Ar(o))return u("writing the promise to the volume");let f=[i,...Q(t)],m=e.election?.epoch===
+    g`,N=qM(t,n,p,e.sealedSince);return N?{...c(N),why:E}:l(E)}if(s.strict&&!Ar(o))return l("writing the promise to the volume");let f=[i,...Q(t)],m=e.election?.epoch===
     a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},b=m!==void 0&&HM(t,i,m);if(m&&a.coordinator===
-    t.agentId&&b){let E=Qi(t,{...S,promises:fo(a,f)});if("choice"in E)return YM(t,e,m,E)}let A=Qi(t,{...S,promises:Dy(t,n)});if("waitsFor"in A&&!d&&!VM(o))return u(
+    t.agentId&&b){let E=Qi(t,{...S,promises:fo(a,f)});if("choice"in E)return YM(t,e,m,E)}let A=Qi(t,{...S,promises:Dy(t,n)});if("waitsFor"in A&&!d&&!VM(o))return l(
     A.waitsFor);let v=m!==void 0&&!b||hn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Xc})}function HM(t,e,{votedAt:n,isRaised:r}){
     let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=DM)&&(r||!$y(t,e))}function VM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
     function Dy(t,{member:e,own:n}){let r={...e.ballot,sizes:Wy(t,n)};return[n,...Q(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function qM(t,e,n,r){
     let{ballot:s,choice:o}=e.member;if(t.now-r<Ny||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Dy(t,e),c=Qi(t,
-    {own:e.own,promises:d,suspects:a,since:r}),u="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!u||a.includes(u.ordinal)||!u.canServe||ie(u))return;let{
-    server:l}=n;return l==="loading"||l==="stopped"&&!ie(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:_y[l]}:{reason:"winner-not-ready",suspects:a,
+    {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||ie(l))return;let{
+    server:u}=n;return u==="loading"||u==="stopped"&&!ie(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:_y[u]}:{reason:"winner-not-ready",suspects:a,
     afterMs:_y.running}}function GM(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?Xc:0;return n.ordinal===0||hn(t)?{reason:"first-start",isOwn:!0,
     afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Fy(t,e=!1){return e||t>=jM?FM:{}}function YM(t,e,{epoch:n,suspects:r,
     openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<LM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
     o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{
     ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function jy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
-    epoch,l=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(N,X)=>({...h({failover:{...e,attempt:l}},N,X),again:50}),f=QM(t,n,r,s,
-    l.since);if(f)return l={...l,votes:void 0},p(f,Fy(i-l.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&$y(t,r)?KM(t):void 0,S=Math.max(c+1,
-    y??0);if(l.votes||(l={...l,isRaised:y!==void 0}),M(t)&&c>=1&&l.votes?.outcome!=="won"){let N=zM(t,l,S,o);if(l=N.memory,l.votes?.outcome!=="won"||s.isHeld)return{
-    ...N,memory:{failover:{...e,attempt:l}}}}let b=l.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return XM(t,e,l,b);if(s.isHeld)return p("waiting for a r\
+    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(N,X)=>({...h({failover:{...e,attempt:u}},N,X),again:50}),f=QM(t,n,r,s,
+    u.since);if(f)return u={...u,votes:void 0},p(f,Fy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&$y(t,r)?KM(t):void 0,S=Math.max(c+1,
+    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let N=zM(t,u,S,o);if(u=N.memory,u.votes?.outcome!=="won"||s.isHeld)return{
+    ...N,memory:{failover:{...e,attempt:u}}}}let b=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return XM(t,e,u,b);if(s.isHeld)return p("waiting for a r\
     eplica to catch up");let A={epoch:b,coordinator:t.agentId,isWritable:M(t),sizes:Wy(t,r),suspects:s.suspects},v={epoch:b,reason:a,preferred:d,suspects:s.suspects,
-    openedAt:i,oldMaster:n.record.term.master,since:l.since,votedAt:l.votedAt,isRaised:l.isRaised},E=[g("election-started",{epoch:b,reason:a})];return{...h({failover:{
+    openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},E=[g("election-started",{epoch:b,reason:a})];return{...h({failover:{
     ...e,attempt:void 0,election:v},ballot:A},"a ballot is open"),log:E}}function $y(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
     e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return hn(t)||n.persistent&&o&&s>0&&s<x(n.servers.length)}
     function KM({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function XM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Cy};
     return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
     reason:r})]}}function zM(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=gy(t,
-    a,r),{epoch:u,outcome:l}=c.memory;if(l==="failed"){let m=s+Cy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:u,since:m},problem:c.why},again:50}}let p=l===
-    "outvoted"?{epoch:u,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function QM(t,{
-    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,u=T(t).filter(({server:b})=>b!=="recovering");if(i-s<c+JM(n,u,r))return"an elect\
-    ion is about to start";if(hn(t))return;let l=[n,...u].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!l.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
-    report-wrong-master";if(f&&!be(l,o.servers.length))return`an election needs a majority of the agents. Waiting for ${fe(p)}`;if(f)return;let m=n.ballot.coordinator===
+    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+Cy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
+    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function QM(t,{
+    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=T(t).filter(({server:b})=>b!=="recovering");if(i-s<c+JM(n,l,r))return"an elect\
+    ion is about to start";if(hn(t))return;let u=[n,...l].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!u.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
+    report-wrong-master";if(f&&!be(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${fe(p)}`;if(f)return;let m=n.ballot.coordinator===
     ""&&a===o.ordinal;if(ZM(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
-    o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(te(A,i))return!be(l,o.servers.length);let v=k(A,s);return v?
+    o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(te(A,i))return!be(u,o.servers.length);let v=k(A,s);return v?
     v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${fe(S)} has no agent`:void 0}function JM(t,e,{reason:n,isOwn:r}){
     if(ie(t)&&n!=="switchover")return Ty*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
     t.term.master&&!o?s:a<t.ordinal;return r?0:Ty*e.filter(a=>i(a)&&!ie(a)).length}function ZM(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
@@ -1317,9 +1318,9 @@ data:
     s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=x(t.sentinels.length)}function rO(t){let e=T(t).filter(r=>r.server!=="recoveri\
     ng"&&!ie(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Uy(t,{replicas:e}){
     let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?fe(n.map(({ordinal:r})=>r).sort()):void 0}function By(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(R(t)?.role!=="master")return sO;if(r-s<tO)return h(e,"checked recently");let i=zc(t,n);if(!i){let l=e.isLogged?[g("failover-possible")]:[];return{
-    ...h({checkedAt:r},"a failover is possible"),log:l}}let{reason:a,message:d}=i,c=r-o>=eO,u=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
-    {checkedAt:r,since:o,isLogged:c},d),log:u}}var sO=h({},"not master");var oO=2e3,iO={own:0,servers:0};function Rn({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    since:o=r}=e;if(R(t)?.role!=="master")return sO;if(r-s<tO)return h(e,"checked recently");let i=zc(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
+    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=eO,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
+    {checkedAt:r,since:o,isLogged:c},d),log:l}}var sO=h({},"not master");var oO=2e3,iO={own:0,servers:0};function Rn({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
     r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<oO?ft({},r):U(n,r)}function ft(t,e){return{memory:t,orders:[],needs:iO,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}var ve={agents:2e3};function En({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Gt({plan:t},e){return e?.
@@ -1331,13 +1332,13 @@ data:
     incarnation;return n?h(void 0,"writing the topology's phase to the volume",ve):e?.phase==="receiving"?cO(t,e):aO(t)?B({phase:"active"},"volume-in-use"):e?dO(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ve)}function el({incarnation:t}){let e=[t.record,
     ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Yt(n))}function aO({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function dO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.record),o=s.find(({phase:l})=>l===
+    e.state==="running"||n.configEpoch>0||n.hadData}function dO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!el(t))return h(void 0,"no data is expected",ve);let i=Zi(t);if(i.length>0)
     return Qc(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return Vy(
-    t,e)??Qc("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:l})=>l!==void 0)?.id??
-    r.unusedId},"proposed");let a=ps(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return Qc(`the agents at ${a.join(" ")} have not accepted the ID o\
-    f the new data set`);let d=s.map(({load:l})=>l),c=d.find(l=>l?.state==="complete")??d.find(l=>l!==void 0),u=lt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:u},"all-members-agree")}function cO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Yt),o=s.length===ps(n).length&&n.servers.
+    t,e)??Qc("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
+    r.unusedId},"proposed");let a=ps(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Qc(`the agents at ${a.join(" ")} have not accepted the ID o\
+    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=lt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
+    writer:l},"all-members-agree")}function cO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Yt),o=s.length===ps(n).length&&n.servers.
     some((d,c)=>qy(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(Zc(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[En(t)??-1]??"")?.record;return a?.phase===
     "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:Vy(t,e)??h(void 0,"receivi\
     ng",ve)}function Vy(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||Zi(t).length>0||e.phase!=="new"&&n.phase!=="ne\
@@ -1351,8 +1352,8 @@ data:
      setting.");if(H(r))return U(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return U(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=T(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!be([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Je(
-    t,e,"A restore needs a majority of the servers.");let c=k(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let u=c?.loading?
-    void 0:c?.keys,l=ea(e.keys,u);if(l)return U(e,l);let p={id:e.id,epoch:a.term.epoch,keys:u,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
+    t,e,"A restore needs a majority of the servers.");let c=k(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let l=c?.loading?
+    void 0:c?.keys,u=ea(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
     ...B(Qy(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Ky(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
      or expires",r?ve:void 0);if(!e||n)return s;let i=rl(t).filter(c=>H(c)&&c.id!==e.id).find(c=>lO(t,c)||Jy(t,c));if(i)return B(Qy(e,i),"restore-joined");let a=H(e)?
     e.load?.replaces:void 0,d=a&&uO(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Xy(t){let{record:e,peers:n}=t.
@@ -1366,23 +1367,23 @@ data:
     let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return rl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Jy(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
     phase===(o.isWritable?"active":"receiving")?i:void 0}function Zy(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
-    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let u=k(C(n),o);if(!u||u.loading)return Je(t,e,"The head is not running, \
-    or is loading its data.");let l=ea(e.keys,sl(r)||u.keys);return l||i===void 0?U(e,l):Rn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=k(C(n),o);if(!l||l.loading)return Je(t,e,"The head is not running, \
+    or is loading its data.");let u=ea(e.keys,sl(r)||l.keys);return u||i===void 0?U(e,u):Rn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return ft(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
     function ea(t,e){return To({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function sl(t){return H(t)?t.load?.replaces?.keys:0}var pO=2e3;function ol({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function tg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=v=>({...h(void 0,v,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let v=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
-    tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),u=kp(n.ordinal,n.servers.length,
-    c),l=d?0:ol(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=L(t,r-F);if(v.answered<x(n.sentinels.length))return a(kn(t,v.answered));c.some(({isLeading:E})=>E)||
-    (l=Math.max(l,v.epoch))}let f=r-s.since<pO&&!c.some(({isLeading:v})=>v),y=l===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
-    "start";if(u.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
-     ${fe(u)}. ${sn}`);let S=Ip(c,l),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
+    tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),l=kp(n.ordinal,n.servers.length,
+    c),u=d?0:ol(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=L(t,r-F);if(v.answered<x(n.sentinels.length))return a(kn(t,v.answered));c.some(({isLeading:E})=>E)||
+    (u=Math.max(u,v.epoch))}let f=r-s.since<pO&&!c.some(({isLeading:v})=>v),y=u===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
+    "start";if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
+     ${fe(l)}. ${sn}`);let S=Ip(c,u),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
     he volume"),orders:b,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function ng(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
-    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,u=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
-    if(n.strict||!M(t))return eg;if(s.state==="absent")return h(void 0,"the volume has not been read");let l=L(t,a),p=Or(t,l.master);if(!u(l.epoch)||l.epoch>=Vi(t)||
-    p===void 0)return I(t.sentinels.get(n.nearest),a)?eg:hO;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=l,S=l.votes>=x(n.sentinels.length)&&k(t.servers.
-    get(m),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=l.votes>=x(n.sentinels.length)&&mO(t,m);if(!S&&(d||!b)&&!A)
+    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
+    if(n.strict||!M(t))return eg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=Vi(t)||
+    p===void 0)return I(t.sentinels.get(n.nearest),a)?eg:hO;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=x(n.sentinels.length)&&k(t.servers.
+    get(m),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=u.votes>=x(n.sentinels.length)&&mO(t,m);if(!S&&(d||!b)&&!A)
     return h(void 0,`the Sentinels report ${m} as master`,f);let[v,E]=[R(t),s.run];if(s.state==="running"&&!v)return h(void 0,"querying the local server",f);let N=v?.
     master===m&&v.linkUp,X=v&&E!==void 0&&!N?{run:E,replicationId:po(v),position:tn(o,n.ordinal,{run:E,info:v})??Xe(o,n.ordinal,ze(t))}:void 0,P=p===n.ordinal&&X?fO(
     o,X.position,v):void 0,{lineage:ee,forcedIn:xn}=o.term,ur={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:ee,forcedIn:xn,ancestry:P};return h({...o,promised:{
@@ -1390,9 +1391,9 @@ data:
     epoch&&r<Vi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function fO({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
     e.stream.offset};return co({term:t,position:{...e,stream:r}})}function mO(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!te(s.get(
     e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var eg=h(void 0,"the Sentinels report no newer master"),hO=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var yO=100,gO=500,SO=1e3;function sg(t,e,n,r,s){let{now:o,plan:i}=t,a=wO(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
-    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Pe(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let u=a.role!==void 0&&
-    dl(t,d,a.role);if(u&&il(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!u&&bO(t,d,n)){let m=a.changedAt??o;if(il(n,a.role)&&o-m<i.
-    failoverTimeout||!RO(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let l=vO(t,n,r);if(l)return h(a,l);
+    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Pe(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
+    dl(t,d,a.role);if(l&&il(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&bO(t,d,n)){let m=a.changedAt??o;if(il(n,a.role)&&o-m<i.
+    failoverTimeout||!RO(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=vO(t,n,r);if(u)return h(a,u);
     let p=n.kind==="follower"?D(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
     master:p,wasMaster:d.role==="master",number:f}]}}function vO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
     return j(t,e.master)?.isPreparing?"waiting for the master's promotion":D(t,e.master)===void 0?"the master's address is unknown":void 0}function wO({now:t,realNow:e,
@@ -1404,16 +1405,16 @@ data:
     isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Qt(e,t.plan.me)}function il(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===e.isHeld&&
     t.skipsRejected===e.skipsRejected}var EO=100;function ig(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Q(t);if(o.length<r.size&&AO(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
-    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:l})=>l.coordinator!==""),d=kd(i,a),c=l=>l.choice&&yr(l.ballot,d),u=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
-    ordinal,size:n.servers.length,record:s,ballot:d,choice:u,peers:o}}function AO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
+    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=kd(i,a),c=u=>u.choice&&yr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
+    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function AO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
     master===n.ordinal&&e.joinedWith?.run===s.run)return Td(e,o,"leading");let i=!ze(t)&&(s.state==="waiting"||R(t)?.keys===0);return Td(e,o,i?"empty":void 0)}function ag(t,e,n,r,s){
-    if(!n)return OO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=xO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",u=c?s.add("demotion",PO(t,n,e.replaced)):void 0,
-    l=d.kind==="sealed"&&u?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",sg(t,e.role,l,r.pausedAt,s.nextNumber)),f=l.kind==="sealed"?IO(t,n,p,l,r):void 0,m=f?.
+    if(!n)return OO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=xO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",PO(t,n,e.replaced)):void 0,
+    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",sg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?IO(t,n,p,u,r):void 0,m=f?.
     stream&&s.add("scan",TO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,ze(t)).file});let y=s.add("adoption",ng(t,n)),S=t.isSavingRecord?void 0:
-    y??_O(t,n,l,f);S&&s.add("record",NO(t,a,S));let b=DO(t),A=b!=="down"&&b!=="unresponsive",v=l.kind==="leader"&&b!=="down"&&al(p,l),E=i!==void 0&&nn(n)&&(!f||io(f,
+    y??_O(t,n,u,f);S&&s.add("record",NO(t,a,S));let b=DO(t),A=b!=="down"&&b!=="unresponsive",v=u.kind==="leader"&&b!=="down"&&al(p,u),E=i!==void 0&&nn(n)&&(!f||io(f,
     i.position)),N={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:FO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
     position:Ar(n)&&MO(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:xn})=>xn),replication:r.replication,isLeading:v,isPreparing:E?
-    A:l.kind==="leader"&&b!=="down"&&!v,...CO(t,a,l.kind==="follower"&&!r.isExiting)},{replaced:X}=u??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
+    A:u.kind==="leader"&&b!=="down"&&!v,...CO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
     {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:dg(N,e.report)}}function MO(t,e){return!e.isWritable&&t.incarnation?.isSaving?
     !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function OO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",tg(t,n.nextNumber));
     let r=t.epochRecord?0:ol(t),s=e.report?.ballot===qe&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
@@ -1422,19 +1423,19 @@ data:
     t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||Qt(o,t.plan.me)&&o.replicationId===
     e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function PO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return h({staysMaster:!1},
     "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||kO(t,e)))return h({staysMaster:!1},
-    "demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:u}=L(t,d.at),
-    l=c>=o.epoch&&u>=x(s.sentinels.length),p=r-d.at;if(!l&&p<EO&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
+    "demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:l}=L(t,d.at),
+    u=c>=o.epoch&&l>=x(s.sentinels.length),p=r-d.at;if(!u&&p<EO&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
     g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function kO(t,{ballot:e}){
     let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=x(r.sentinels.length)}function IO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
-    record:i,ordinal:a}=e,{state:d,run:c}=t.server,u=Xe(rg(t,i),a,ze(t));if(d==="waiting")return nl(t,u);let l=og(t,n,r);if(!(!l||c===void 0||o||Qe(t)&&!s))return nl(
-    t,tn(i,a,{run:c,info:l})??u)}function TO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
+    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(rg(t,i),a,ze(t));if(d==="waiting")return nl(t,l);let u=og(t,n,r);if(!(!u||c===void 0||o||Qe(t)&&!s))return nl(
+    t,tn(i,a,{run:c,info:u})??l)}function TO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
     ing the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();
     return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function _O(t,e,n,r){if(n.kind!=="sealed")return Pp(e);let{plan:s,server:o}=t,
     i=R(t),a=Ap(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Qe(t)?Id(e,d):Op(e,d,s.strict&&s.syncsWrites)??Id(e,d)}function NO(t,e,n){
     let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.
-    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let u of[
-    "incomplete","outdated"])a.push({do:"set-fact",fact:u,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
-    let{unusedId:u,record:l}=s;a.push({do:"save-incarnation",record:{phase:"active",id:u,writer:l?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,
+    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let l of[
+    "incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
+    let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,
     {do:"save-record",record:n}],log:d}}function CO(t,e,n){let r=n&&LO(t,e);return{hasCaughtUp:r,aofId:r?go(t):void 0}}function LO(t,e){let[n,{run:r}]=[R(t),t.server];
     return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function DO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
     r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":iu(t)?Pe(t)<e.since?"loading":"down":t.busySince!==void 0?In(t)?"busy":"unresponsive":te(C(
@@ -1443,25 +1444,25 @@ data:
     e[r]))return t}return e}var jO=900,$O=3e3,fs=50,WO=10,UO=200,cg={heartbeat:mo+fs};function lg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
     etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+cg.heartbeat;
     if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",cg);if(ta(e))return h(e,"the master's node was reported as lost",ug);if(e.
-    probeResult)return h(e,e.probeResult);let u=Math.max(o.steadySince,d??s);return o.lastAt-u<$O?h(e,"the master's heartbeats have not been steady for long enough \
+    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<$O?h(e,"the master's heartbeats have not been steady for long enough \
     for node loss detection"):BO(t,e,a,s-o.lastAt,n)}function BO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
-    void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let u=d.
-    filter(({at:y})=>i-y>=UO).length;if(r>=jO&&u>=WO)return{memory:{...e,declaredLostAt:i},orders:[],needs:ug,why:"the master's node is lost",log:[g("node-lost",{master:n,
-    silentMs:Math.round(r),attempts:d.length})],again:fs};let l="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<fs)return{...h(e,l),again:fs-
-    (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:l,
+    void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
+    filter(({at:y})=>i-y>=UO).length;if(r>=jO&&l>=WO)return{memory:{...e,declaredLostAt:i},orders:[],needs:ug,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    silentMs:Math.round(r),attempts:d.length})],again:fs};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<fs)return{...h(e,u),again:fs-
+    (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
     again:fs}}var ug={sentinels:50,own:50};function ta({declaredLostAt:t}){return t!==void 0}var HO=5,VO=2e4,qO=6e5;function pg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<qO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!vn(n))return h(
-    {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:l})=>l))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/HO,d=i.filter(l=>l.hasCaughtUp&&l.canServe&&l.disk&&l.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,u=d.filter(l=>!ie(l)).map(({ordinal:l})=>l);return s-c<VO||u.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:u.sort((l,p)=>l-
+    {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
+    disk?.latencyMs??0)/HO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,l=d.filter(u=>!ie(u)).map(({ordinal:u})=>u);return s-c<VO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
     p),askedAt:s},"moving to a faster disk")}var fg="/switchover";var ll=3e3,hg=100,GO=1e3,YO=5e3,KO=150,XO=15e3,zO=3,QO=38e3,JO=4;function yg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
-    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:u}=d,{own:l}=n,p=l?.isLeading===!0&&l.term.isWritable&&M(t),f=(b,A)=>{let v=l?.term.
+    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(b,A)=>{let v=u?.term.
     epoch??0,E=b==="slow-disk"?n.fasterReplicas:void 0;return mg(t,d,{cause:b,request:A,candidates:E,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!u?.some(({id:b})=>b===r.id)){let b=nx(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):ul(d,{id:r.id,outcome:"refused",reason:b})}if(c)return mg(
+    c?.request?.id&&!l?.some(({id:b})=>b===r.id)){let b=nx(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):ul(d,{id:r.id,outcome:"refused",reason:b})}if(c)return mg(
     t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):ZO(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
-    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=l.server==="running"&&Yi(t,l.term.epoch)?d.downSince??i:void 0,S=tx(t,l,y);return S?f(S):h(y===
+    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&Yi(t,u.term.epoch)?d.downSince??i:void 0,S=tx(t,u,y);return S?f(S):h(y===
     d.downSince?d:{...d,downSince:y},"no switchover")}function ZO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
     ning")&&s<ll?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-QO&&ex(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:wg(t,h(e,
-    "not master"),n)}function ex(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:u})=>c&&u),a=s.filter(c=>c.hasCaughtUp&&
+    "not master"),n)}function ex(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
     (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function tx(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&T(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=I(a,s-F);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
     d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function gg({current:t},e){if(!(!t||t.phase==="preflight"||e.
@@ -1470,26 +1471,26 @@ data:
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
     there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function mg(t,e,n,{own:r,hasVotes:s,
     pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return ox(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
-    server has exited");let u=T(t);return u.length>0&&u.every(({isStopping:l})=>l)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?rx(t,c,i):n.phase==="ca\
+    server has exited");let l=T(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?rx(t,c,i):n.phase==="ca\
     tch-up"?sx(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<ll?ht(c,"starting the electio\
     n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function rx(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
-    i<ll?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),u=C(t),l=k(u,i);if(!u||!l)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
+    i<ll?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),l=C(t),u=k(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
     answered<x(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return mt(t,e,"a failover or another\
-     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&u.infoAt-S.caughtUpAt<=hg),f=Sg(t,o).map(y=>vg(
-    t,y,l,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
+     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=hg),f=Sg(t,o).map(y=>vg(
+    t,y,u,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
     me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function Sg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
     o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(ie(d)||vn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function vg(t,e,n,r,s=o=>o.
     offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=k(i,r);if(!a||Ne(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
     s loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=j(t,e);if(!d)return`the agent of ${o} does\
-     not reply`;let c=T(t).some(u=>u.hasCaughtUp&&u.canServe&&!ie(u));return d.disk?.hasFailed||ie(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
+     not reply`;let c=T(t).some(l=>l.hasCaughtUp&&l.canServe&&!ie(l));return d.disk?.hasFailed||ie(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
     `${o} is more than ${hg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function sx(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:k(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Sg(t,s),c=d.find(p=>vg(t,p,o,n)===void 0),u=d.find(p=>j(t,p)?.canServe&&
-    j(t,p)?.hasCaughtUp),l=d.find(p=>p===c||p===u);if(c!==void 0&&(c===l||i>=KO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
+    {current:s}=e,o=n===void 0?void 0:k(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Sg(t,s),c=d.find(p=>vg(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
+    j(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=KO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
     ction",{})}let a=s.cause==="pod-stopping"||n===void 0?YO:GO;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
     lica did not catch up within ${a/1e3} s`)}function ox(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
     1;if(b>=zO)return mt(t,e,"this server was elected again");let{cause:A,request:v,candidates:E}=i;return ht({...e,current:{cause:A,request:v,candidates:E,phase:"p\
-    reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=D(t,d),u=L(t,i.since),l=u.epoch>i.epoch&&u.votes>=x(o.sentinels.length),p=i.pausedMs??(l?Math.round(
-    s-(i.pausedAt??s)):void 0);if(!l||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?mt(t,e,"the server has exited"):r-i.
+    reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=D(t,d),l=L(t,i.since),u=l.epoch>i.epoch&&l.votes>=x(o.sentinels.length),p=i.pausedMs??(u?Math.round(
+    s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?mt(t,e,"the server has exited"):r-i.
     since>=XO?mt(t,e,"the election did not finish in time"):ht({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
     (i.phase!=="election"||d!==(f.to??d)))return mt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?ul(
     y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):ht(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function mt(t,{current:e,
@@ -1500,24 +1501,24 @@ data:
     t,e,n),again:20}}var hs=250,ix=250,ax=500,dx=700,cx=5e3;function bg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
     s topology");let a=R(t);if(!a)return h(na(e),"no server");if(a.role!=="master")return i.fenced?Eg(e,"no longer master"):h(na(e),"not master");if(!n)return h(i.fenced?
     Mg(e):na(e),"a switchover is in progress");if(i.fenced)return px(t,e,a);let d=lx(t,a);if(d.replicas>=r.minReplicas)return h(na(e),"enough replicas confirm write\
-    s",pl);let{sentinelsRepliedAt:c}=o,u=pl,l="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<hs)return{memory:e,orders:[],
-    needs:u,why:l,again:hs-(s-c)};let p=o.unconfirmedSince??s,f=hx(t,p);return f>=x(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:u,
-    why:l,again:hs}:s-p<ix||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:hs},why:"too few replicas confir\
+    s",pl);let{sentinelsRepliedAt:c}=o,l=pl,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<hs)return{memory:e,orders:[],
+    needs:l,why:u,again:hs-(s-c)};let p=o.unconfirmedSince??s,f=hx(t,p);return f>=x(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
+    why:u,again:hs}:s-p<ix||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:hs},why:"too few replicas confir\
     m writes; querying the Sentinels",again:50}:{...Rg({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
     replicas-and-sentinel-majority-unreachable"})]}}function Rg(t){return{...h(t,"isolated: writes are paused",ux),again:200}}function lx(t,e){let{confirmed:n,now:r,
     confirmPendingSince:s=r}=t;if(r-s>=ax)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=yt).length;return{
     askedAt:C(t)?.infoAt??-1/0,replicas:o}}var pl={confirmed:hs,own:1e3},ux={own:200,sentinels:200};function px(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
-    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-yt>=o).length,d=Math.max(o+1,s-yt),c=L(t,d),u=c.answered===0||c.master===r.me,l=u&&a>=r.minReplicas?
-    e.fence.replicasConnectedSince??s:void 0,p=fx(t,d)>=x(r.sentinels.length),f=l!==void 0&&s-l>=cx&&!mx(t,d);return u&&p||f?Eg(e,"no longer isolated"):Rg({fence:{fencedAt:o,
-    replicasConnectedSince:l},saved:e.saved})}function Eg(t,e){return{...h(Mg(t),e,pl),log:[g("fence-lifted")]}}function fx(t,e){let n=Math.max(dx,t.plan.downAfter/
+    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-yt>=o).length,d=Math.max(o+1,s-yt),c=L(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
+    e.fence.replicasConnectedSince??s:void 0,p=fx(t,d)>=x(r.sentinels.length),f=u!==void 0&&s-u>=cx&&!mx(t,d);return l&&p||f?Eg(e,"no longer isolated"):Rg({fence:{fencedAt:o,
+    replicasConnectedSince:u},saved:e.saved})}function Eg(t,e){return{...h(Mg(t),e,pl),log:[g("fence-lifted")]}}function fx(t,e){let n=Math.max(dx,t.plan.downAfter/
     2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!Ag(o)&&o.heardMs<=n||!o&&Ne(s)&&s.askedAt>=e)&&r++}return r}function mx(t,e){return[...t.sentinels.
     values()].some(n=>{let r=I(n,e);return r!==void 0&&Ag(r)})}function Ag({subjectivelyDown:t,objectivelyDown:e}){return t||e}function hx(t,e){let n=0;for(let{contact:r,
     askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function na(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
     function Mg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var yx=6e3,Og=1e4,gx=500;function xg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Pg,"no server");let a=fl(t,e),d=R(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let u=`writes are paused (${n??"resuming"})`,l=s-(a.orderedAt??-1/0)>=gx||!c&&a.pausedAt!==
-    void 0;if(!d||a.pending||!l)return{...h(a,u),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,u),orders:[{do:"\
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=gx||!c&&a.pausedAt!==
+    void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
     unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+yx:Math.max(Og,o.grace-Og),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
-    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},u),orders:S,again:100}}var Pg={mayBePaused:!1};
+    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var Pg={mayBePaused:!1};
     function fl({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
     pausedAt??e}:Pg}var Sx=700;function kg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<zr)return vx(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
@@ -1525,34 +1526,34 @@ data:
     let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=Sx?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
     n,o)}function Ig({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var hl=6e4,wx=500,bx=1e4,ml=50,Rx=20;function Ng(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
      server is not listening");let a=Ex(t,n,r);if(a!==void 0)return Tg(t,e,{reason:a});if(o-(t.busySince??o)>=bx&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
-    scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,l=d!==void 0&&d>c?o-
-    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",l>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=wx?Math.max(p,l):p,m=Math.max(hl,r.isStopping?s.
+    scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-
+    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=wx?Math.max(p,u):p,m=Math.max(hl,r.isStopping?s.
     grace:0),S=s.strict&&!s.holdsReplies&&n&&!Yn(t,r.own)?s.maxLag:m,b={orders:[],needs:{},why:"waiting for the server's reply",again:ml};if(f<S-2*ml)return{...b,memory:e};
     let A=Mx(t,e),v={...e,runs:A};return f<S||o-A.since<ml?{...b,memory:v}:Tg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function Ex(t,e,{own:n,isUnloaded:r,
-    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:u}=t;return n?.server==="recovering"?"record-lost":Et(t)?.isStaged?"recovering-f\
-    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&R(t)?.master===i.me?"full-sync-failed":u&&u===d.run&&R(t)?.linkUp?"re\
+    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":Et(t)?.isStaged?"recovering-f\
+    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&R(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&R(t)?.linkUp?"re\
     plica-was-writable":o?"commands-skipped":e&&Ax(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:In(t)?T(t).length+1<x(i.servers.length)&&!i.holdsReplies&&
     a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Ax(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
     e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Tg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
     illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Mx({now:t,realNow:e},{runs:n}){let r=e-
     t;return n!==void 0&&r-n.stalledMs<Rx?n:{since:t,stalledMs:r}}var _g=8e3,Ox=20;function Cg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
     r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<Ox?i.everyMs:_g};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
-    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Ls){let u={everyMs:yl,seenAt:n.at,normalSamples:a+1};return h(u,"CPU usage i\
-    s normal",d)}if(!i.isBusy){let u={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(u,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
+    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Ls){let l={everyMs:yl,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage i\
+    s normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
     _g,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
     ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var yl=1e3;var xx=5e3,Px=6e4;function Lg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(nr,"no active server");if(n.isSaving)return h(
-    e,"writing the ID of the data set to the volume");let i=c=>{let u=n.peers.get(c)?.record;return H(u)?void 0:u?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    nr,"the master has an ID for its data set");let c=e.askingSince??r,u=Ve(t).map(i).find(Boolean),l=Ve(t).every(p=>n.peers.has(p));return!u&&!l&&r-c<xx?h({askingSince:c},
-    "asking",ve):{...B({...o,id:u??n.unusedId},u?"id-from-peer":"first-id"),memory:nr}}if(!s.linkUp)return h(nr,"no link to a master");let{checked:a}=e;if(a?.master===
+    e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
+    nr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ve(t).map(i).find(Boolean),u=Ve(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<xx?h({askingSince:c},
+    "asking",ve):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:nr}}if(!s.linkUp)return h(nr,"no link to a master");let{checked:a}=e;if(a?.master===
     s.master&&r-a.at<Px)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(nr,"querying the master",ve);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,u=c?.phase==="active"?lt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:u},"id-from-master"),memory:nr}}return h({checked:{master:s.
+    get(s.master)?.record,l=c?.phase==="active"?lt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:nr}}return h({checked:{master:s.
     master,at:r}},"the ID of the data set is current")}var nr={};var kx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
     er site is gone for good",Ix="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Dg(t){
     let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:Q(t).some(({ballot:o})=>!o.isWritable)}function Fg(t){
     let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ve);if(!e||e.phase==="new"||n)return r;let s=Tx(t,e),o=lt([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Yt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(Zc(t,e,d),i):
-    B(gl(e,o),i)}function Tx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:l})=>l?.pair??l?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:l})=>l),
-    d=s?.term.master??-1,u=Q(t).some(l=>l.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(l=>l===u||l.id===e.id||i!==void 0&&o(l)===i)}function jg(t){
+    B(gl(e,o),i)}function Tx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=Q(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function jg(t){
     let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!_x(t,a.record)),s=lt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Yt(a)||s.role==="active"&&(a.writer?.
     term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function _x({plan:t,epochRecord:e,isSavingRecord:n},r){
     return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function $g(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
@@ -1569,10 +1570,10 @@ data:
     phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function ys({epochRecord:t},e){let n=e.writer&&Jf(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
     epoch,writer:n}}var Lx=4e3,Vg="The head has no link to the feeder (the process that imports data).";function qg(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
     return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Lx;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
-    i.offset){let{epochRecord:l,sentinels:p}=t;return l?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===l.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
+    i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&En(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return ft({},"becoming the head");let c=Dx(t,s,r);if(c)return U(i,c);let u=jx({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&u.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):u}function Dx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    riter"&&i.writer.migration))return ft({},"becoming the head");let c=Dx(t,s,r);if(c)return U(i,c);let l=jx({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function Dx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
     "record"||r.order==="promote"?Fx(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:Zf)}function Fx(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Yt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
@@ -1584,31 +1585,31 @@ data:
     eplace":return Zy(t,e)}}function $x(t,e){let{record:n}=t;if(yn(n.writer)&&!H(n))return Bg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
     state!=="loading"||o.source!==r)return Xg(n,{source:r,state:"loading"});return Gg(t,e)??Bg(t,e)}function Gg(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
-    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ve(n).filter(l=>!o.has(l)),a=k(C(n),t.receivedAt),d=l=>!a||i.length>=n.plan.servers.length/2||
-    a.replicas.some(p=>p.address===l),c=Ve(n).find(l=>{let p=o.get(l);return p?p.record.load?.state==="complete":!H(r)&&d(l)});if(c===void 0)return;let u=n.plan.servers.
-    indexOf(c);return Je(t,e,`The agent of server ${u} has not recorded the state of the import.`)}function Bg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ve(n).filter(u=>!o.has(u)),a=k(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(p=>p.address===u),c=Ve(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
+    indexOf(c);return Je(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Bg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=k(C(n),t.receivedAt);return!d||d.loading?Je(t,e,"The head is not running, or is loading its files."):Rn(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Gt(n,k(C(n),r.command.sentAt))?
     U(e):ft(r,"attaching")}function Wx(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Kg(r,e.load))===JSON.stringify(r))return Gg(t,e)??U(e);if(e.load.
     state==="complete"&&r.load?.state!=="complete"){let o=k(C(n),s);if(!o||!Sl(o))return Je(t,e,Vg)}return Xg(r,e.load)}function Ux(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let u=k(C(n),o),l=u&&Sl(u)?Hg(n,u,e.offset,o):Vg;if(l)return Je(
-    t,e,l);let p=ea(u?.keys??0,sl(r));return p?U(e,p):Rn(t,f=>({do:"set-feeder",number:f}))}let i=k(C(n),s.command.sentAt);if(!i||Gt(n,i))return ft(s,"detaching fro\
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=k(C(n),o),u=l&&Sl(l)?Hg(n,l,e.offset,o):Vg;if(u)return Je(
+    t,e,u);let p=ea(l?.keys??0,sl(r));return p?U(e,p):Rn(t,f=>({do:"set-feeder",number:f}))}let i=k(C(n),s.command.sentAt);if(!i||Gt(n,i))return ft(s,"detaching fro\
     m the feeder");let a=Hg(n,i,e.offset,o);if(a)return U(e,a);let d=zy(n,r.load,Yg(n,i,e.offset,o)),c=ys(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
     eder-request"),memory:s}}function Hg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=Yg(t,e,n,
     r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function Yg(t,e,n,r){return Ve(t).filter(
     o=>{let i=k(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!Sl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function Sl({
     linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Kg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Xg(t,e){let n=[g("load",{state:e.state,
     source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Kg(t,e)}],needs:{},why:"saving",log:n}}var Bx=3e4;function zg(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Dg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Ky(c));let u=jg(Xy(c)),l=()=>r.hasOrdered("save-incarnation")?Hx(u):u;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",Gy(c)),a&&r.add("writer",Fg(l())),o?.phase==="promoting"?r.add("promotion",Gx(l(),o)):o?.phase!=="active"&&r.add("phase",Hy(
-    l()));let p=r.add("feeder-order",qg(l(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Yx(l(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",Vx(u,e.feederLostAt))})}function Qg(t){let{incarnation:e}=t;return!e||!el({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Ky(c));let l=jg(Xy(c)),u=()=>r.hasOrdered("save-incarnation")?Hx(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",Gy(c)),a&&r.add("writer",Fg(u())),o?.phase==="promoting"?r.add("promotion",Gx(u(),o)):o?.phase!=="active"&&r.add("phase",Hy(
+    u()));let p=r.add("feeder-order",qg(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Yx(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",Vx(l,e.feederLostAt))})}function Qg(t){let{incarnation:e}=t;return!e||!el({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
     tl(t)}function Hx(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Vx(t,e=t.now){let n=R(t);if(!t.isHead||!Gt(t,n)||n?.linkUp||n?.syncing||t.
     incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Bx)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
     ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var qx=500;function Gx(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
     iting for a majority of the servers to record the promotion",ve);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
-    if([...n.peers.values()].some(l=>l.record.phase==="active")||Jc(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
-    c=r?.term.isWritable===!1&&r.term.epoch>i,u=lt([...n.peers.values()].map(l=>l.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:u},"promoti\
+    if([...n.peers.values()].some(u=>u.record.phase==="active")||Jc(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
+    c=r?.term.isWritable===!1&&r.term.epoch>i,l=lt([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promoti\
     on-superseded")}function Yx(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=k(C(t),r-qx),o={...h(
     void 0,"promoting",{own:20}),again:20};if(T(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
@@ -1617,20 +1618,20 @@ data:
     master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Kx=3e3,Xx={own:20,servers:250},Jg={own:250,servers:250};function Zg(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
      in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=Xi(n,r),d=a&&zx(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
     "the replicas keep up");if(s-d>=Kx)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",Jg);let{
-    offset:c,lagMs:u}=a,l=e?.progress??[],p=l.at(-1)?.offset===c?l:[...l,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=u>r.maxLag||
-    u>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?Jg:Xx),log:e?[]:[g("flow-control-started",{lagMs:Math.round(u),limitMs:r.
+    offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=l>r.maxLag||
+    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?Jg:Xx),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
     maxLag})]}}function zx({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var Qx=100,nS=200,eS=50,Jx=1e4,Zx=2,e0=.7,tS=2500;function rS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
     file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:nS})}return s.role==="master"?t0(t,e,s,n):s0(t,e,s,r&&!t.plan.strict)}function t0(t,{
     maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=sS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
-    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",u=!1;if(t.plan.persistent&&s!==void 0){let m=s,
+    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
     y=d&&Pe(t)-d.at>=1e3*e0,S=r.replicas.filter(({online:P})=>P).map(({address:P})=>P),b=T(t).flatMap(({aofId:P})=>P??[]),A=[go(t),...b,...S],v=d?.files.length!==A.
     length||A.some(P=>!d?.files.includes(P)),E=d&&t.now-d.at>=Jx,N=!d||d.epoch!==m||v||y&&r.changes!==d.changes||E,X=d?.epoch!==m||r.offset>d.offset;N&&X&&S.length>=
     t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+Zx,files:A,at:t.now},c=
-    "master, position mark written"):u=b.some(P=>!d?.files.includes(P))}let l={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=r0(t)?eS:1e3,f=u||d?.epoch!==s&&n0(t,s)?eS:1e3;return{memory:l,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function n0(t,e){let{persistent:n,minReplicas:r}=t.
+    "master, position mark written"):l=b.some(P=>!d?.files.includes(P))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
+    p=r0(t)?eS:1e3,f=l||d?.epoch!==s&&n0(t,s)?eS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function n0(t,e){let{persistent:n,minReplicas:r}=t.
     plan;return!n||e===void 0?!1:T(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function r0({now:t,plan:e,sentinels:n}){let r=I(n.get(e.nearest),
     t-tS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-tS);return o!==void 0&&o.epoch<r.epoch})}function s0(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:nS,nearest:1e3},{prioritySetAt:c}=e,u=n.restart?.substitute==="snapshot"&&!Qt(r,t.plan.me),p=Vr(t,n.restart)&&!u?
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:nS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!Qt(r,t.plan.me),p=Vr(t,n.restart)&&!l?
     {...r,isOnDisk:!0}:r,{orders:f,holds:m}=sS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Pe(t)-(c??-1/0)>=
     1e3/2){let[b,A]=s?[0,"lagging"]:[Qx,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
     role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function sS({
@@ -1639,20 +1640,20 @@ data:
     "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var o0=3,wl=1200,i0=4e3,a0=6e4,d0=h({},"no sync is failing");function oS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
     o.linkUp||n.isLeading)return d0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:u=!1}=d,l=u&&!o.syncing,p=(d.failures??0)+Number(l),f=a?!o.syncing&&(l||r-c>=wl):l&&p>o0,m=k(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
+    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=wl):u&&p>o0,m=k(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
     S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let b={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(b,
     "trying to sync",r-c>=wl?{servers:1e3}:void 0)}return c0(t,{...d,failures:p})}function c0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(a0,
     n.delayMs?2*n.delayMs:i0),a=t+i+e.ordinal*wl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
     yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var iS=50,aS=500,l0=3e3;function dS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
-    !n.isWritable||!M(t))return h(e,"there is no master to announce");let u=e.epoch===d?e:{epoch:d,since:i},{since:l=i,announcedAt:p}=u;if(s&&p===void 0){let m=Q(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-l<iS)return{...h(u,"waiting for the replicas to join"),again:l+iS-i}}else{let m=(p??l)+
-    aS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(u,"the Sentinels report the current epoch")}return{...h({...u,announcedAt:i},"\
+    !n.isWritable||!M(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Q(t).
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<iS)return{...h(l,"waiting for the replicas to join"),again:u+iS-i}}else{let m=(p??u)+
+    aS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
     announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function cS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
     s.ordinal)return bl;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-aS)?.failoverInProgress)return{...bl,needs:{own:50}};return bl}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>l0)return h(e,"left to the Sentinels");let u=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),l=u.find(({leader:y,epoch:S})=>u.filter(b=>b.leader===
-    y&&b.epoch===S).length>=x(s.sentinels.length)),p=s.sentinelIds.indexOf(l?.leader??""),f=i.get(s.sentinels[p]??"");if(!l||!f||f.replicasAt<a||!f.replicas?.get(s.
-    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=l;return{...h({since:a},"announced the promotion",{sentinels:0}),
+    void 0||o-a>l0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(b=>b.leader===
+    y&&b.epoch===S).length>=x(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
+    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
     orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var bl=h({},"no promotion by a Sen\
     tinel");var ra=2e9;function gs({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function lS(t){let{incarnation:e,plan:n,sentinel:r,
     sentinels:s}=t;if(!gs(t)&&e?.record?.phase!=="promoting")return!1;let o=I(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ra}function sa(t){if(!gs(t))
@@ -1660,11 +1661,11 @@ data:
     function uS(t,{downAfter:e}){return t.downAfter===ra&&t.monitorsReplica===!0&&t.heardMs<e}var pS=6e4,u0=400,p0=1e3,f0=500;function fS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-p0,Math.floor(r/2))}function mS(t,e,n){let{plan:r,now:s,
     sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(uS(a,r)&&!n.isNodeLost)
     return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=m0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
-    u=n.isPatient||d!==void 0?pS:r.downAfter,l=n.isNodeLost?u0:u,p=e.ms===l&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
-    m=p&&e.isConfirmed||a.downAfter===l&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=f0);return{memory:{ms:l,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
-    [{do:"set-down-after",ms:l}]:[],needs:{nearest:200},why:`setting down-after to ${l} ms`,log:c}}function m0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
-    c=d===void 0?"running":In(t)?"busy":"unresponsive",u=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:u)==="unresponsive"||e!==void 0)&&Yn(t,r);if(u==="bus\
-    y"||p){let f=g("busy",{downAfterMs:pS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:u!=="running"?{log:[g(
+    l=n.isPatient||d!==void 0?pS:r.downAfter,u=n.isNodeLost?u0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
+    m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=f0);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
+    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function m0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
+    c=d===void 0?"running":In(t)?"busy":"unresponsive",l=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&Yn(t,r);if(l==="bus\
+    y"||p){let f=g("busy",{downAfterMs:pS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
     "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var oa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
     "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},h0=Object.keys(
     oa),y0=3,g0=6e5,S0=25e3,hS={sentinels:1e3},yS={sentinels:250,claims:250};function gS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
@@ -1673,23 +1674,23 @@ data:
      the local Sentinel has run for 10 min`):oa[a]==="blind"&&w0(t)?Rl(t,i,a):b0(t,i,a):vs({...i,missing:void 0},"the local Sentinel needs no restart")}function v0({
     restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return h0.find(s=>n.includes(s)||r.some(
     o=>o.reason===s))}function w0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&I(n.get(r),t-F)?.subjectivelyDown)}function b0(t,e,n){let{now:r,
-    plan:s}=t,o=oa[n]!=="working",i=s.sentinels.filter(u=>!R0(t,u,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    plan:s}=t,o=oa[n]!=="working",i=s.sentinels.filter(l=>!R0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
     a.since>=S0;return i.length>0&&!(o&&c)?vs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,hS):!o&&!c?vs(d,`${n}: waiting until all Sentinels have been \
     healthy for 25 s`,hS):E0(t,d,n)}function R0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return Ss(o,t)||o?.contact==="untrusted";let i=Ss(o,t)?o?.view:void 0;
     return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function E0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||Ss(m,r)&&m?.claim?.isHeld});if(i)return vs(e,`${n}: the Sentinel at ${i} restarts f\
     irst`,yS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,yS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
-    get(s.nearest);if(Ss(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:u=r}=d,l=f=>f.claim?.isHeld===!1&&f.
-    claim.at>u;return[...o.values()].every(f=>f===c||!Ss(f,r)||l(f)&&f.viewAt>u)?Rl(t,e,n):a({...d,shownAt:u})}function Ss(t,e){return t?.contact==="answered"&&!te(
+    get(s.nearest);if(Ss(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
+    claim.at>l;return[...o.values()].every(f=>f===c||!Ss(f,r)||u(f)&&f.viewAt>l)?Rl(t,e,n):a({...d,shownAt:l})}function Ss(t,e){return t?.contact==="answered"&&!te(
     t,e)}function vs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Rl({now:t},e,n){let r=e.restarts+
     +(e.killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[
     g("sentinel-killed",{reason:n})]}}var A0=1e4,M0=3e3;function SS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?bS(t,e):O0(t,e):h(e,"no Sentinel in this pod")}function vS({
     now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=hl}function O0(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=I(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
-    let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},u={sentinel:e.sentinel,saved:e.saved,why:"the l\
-    ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,
-    hadDataRecorded:!0}),u.saved.patient&&x0(t,a,d,u),{memory:u.sentinel===e.sentinel&&u.saved===e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:c,
-    why:u.why,log:u.log}}function x0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&k0(t,e.master);if(r.why="the local Sentinel has \
+    let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
+    ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
+    hadDataRecorded:!0}),l.saved.patient&&x0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
+    why:l.why,log:l.log}}function x0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&k0(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
     e.epoch>0)&&s-o>=A0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&P0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
     r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function P0(t,e){let{masterRepliesSince:n,
@@ -1700,10 +1701,10 @@ data:
     h(e,"no Sentinel runs while the topology is read-only")}function bS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
     s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?RS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
     _0(t,ia(e,{adoptingSince:o,startedAt:void 0}),o)}function _0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=D0(t,i?
-    a:o??n);if(d.asking!==void 0)return i?El(e):Al(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),u=c.answered===0?C0(d):void 0;if(u!==void 0)
-    return Al(e,u,{sentinels:500});let l=N0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return El(ia(e,{adopted:l,
-    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,I0)+1e3;return{...El(ia(e,{adopted:l,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
-    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return L0(t,ia(e,F0),l,c.answered)}function N0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    a:o??n);if(d.asking!==void 0)return i?El(e):Al(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),l=c.answered===0?C0(d):void 0;if(l!==void 0)
+    return Al(e,l,{sentinels:500});let u=N0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return El(ia(e,{adopted:u,
+    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,I0)+1e3;return{...El(ia(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
+    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return L0(t,ia(e,F0),u,c.answered)}function N0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
     epoch:n}:t}function C0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
     ach other's certificates":void 0}function L0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
     currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return RS(t,e,n?.master??o.servers[0],a,
@@ -1719,9 +1720,9 @@ data:
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(l=>l.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=$0&&e-a>=aa,c=e-(i[0]?.at??s)>=aa;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let u=i.filter(l=>l.reason!==r).slice(0,W0-1);return{reason:r,since:s,changedAt:o,logged:[
-    {reason:r,at:e},...u]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=$0&&e-a>=aa,c=e-(i[0]?.at??s)>=aa;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,W0-1);return{reason:r,since:s,changedAt:o,logged:[
+    {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
     void 0?void 0:{reason:a,since:d},again:i}}};function U0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
     confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Ml(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:qe,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},lag:cs,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
@@ -1738,20 +1739,20 @@ data:
     pause;e.nodeLoss=n.add("node-loss",lg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
     syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",yg(t,e.switchover,a));let d=ig(t,e.member);
     if(d&&s){let b={member:d,own:s,switchover:gg(e.switchover,s),isNodeLost:ta(e.nodeLoss)},{failover:A,ballot:v,choice:E}=n.add("failover",Ly(t,e.failover,b,n));e.
-    failover=A,(v||E)&&(d={...d,ballot:v??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,u=t.stopRequestedAt!==void 0||c,l=Vr(t,e.saved.restart),p=Do(t,e.
-    saved.restart),f=My(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=ag(t,e.member,d,{pausedAt:o,isStopping:u,isExiting:c,isUnloaded:l,hasLostFile:p,replication:f,
+    failover=A,(v||E)&&(d={...d,ballot:v??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Vr(t,e.saved.restart),p=Do(t,e.
+    saved.restart),f=My(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=ag(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
     isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:V0(t,e)},n),e.start=n.add("start",$g(t,e.start)??$f(t,e.start,d));let{report:y}=e.member;if(!y)return;
     n.add("forced-promotion",Mf(t,y)),e.announcement=n.add("announcement",dS(t,e.announcement,y));let S=cS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
     tinel-promotion",S)}function G0(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
     saved,seenAsMaster:!1,fenced:!1,skipsRejectedIn:void 0,restart:y&&{substitute:y}}}let{role:i}=e.member.role;if(i){let y=i.kind==="follower"&&i.skipsRejected?i.epoch:
     void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||ms(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
-    "fence",bg(t,d,!a))),e.pause=n.add("pause",xg(t,e.pause,Y0(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let u=s?.isLeading&&
-    !c?s.term.epoch:void 0,l={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",rS(t,l,
-    u,p)));let f=n.add("restart",Uf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Vr(t,f),hasLostFile:Do(t,f),isStopping:e.
+    "fence",bg(t,d,!a))),e.pause=n.add("pause",xg(t,e.pause,Y0(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
+    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",rS(t,u,
+    l,p)));let f=n.add("restart",Uf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Vr(t,f),hasLostFile:Do(t,f),isStopping:e.
     switchover.stopping!==void 0,needsRepair:Cm(t,s)};e.hang=n.add("hang",Ng(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
     add("incarnation-id",Lg(t,e.incarnationId)))}function Y0({switchover:t,member:e,saved:n,throttle:r}){return ms(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
-    enced":r?.pausesWrites?"throttled":void 0}function K0(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,u=wS(vl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
-    l",u));return}e.clientRedirect=n.add("client-redirect",hy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
+    enced":r?.pausesWrites?"throttled":void 0}function K0(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=wS(vl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
+    l",l));return}e.clientRedirect=n.add("client-redirect",hy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
     sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):SS(vl(t),r);Object.assign(e,n.add(
     "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:ta(e.nodeLoss)};e.downAfter=n.add("down-after",mS(
     t,e.downAfter,a)),e.sentinelElectedAt=ES(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",Cg(t,e.busyLoop))}function X0(t,e){if(!M(t))return lS(t)?[]:[
@@ -1759,16 +1760,16 @@ data:
     over-stuck"),Ig(t,e.clockStep)&&n.push("clock-stepped"),n}function z0(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
     M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==rc)return n.reasonOf("start");if(!(!r&&
     !ws(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function ws({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ca=class{passwordRotations;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
-    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:u}=e,{driver:l,lifecycle:p,executor:f,sentinelOrders:m}=n,{redis:y,
-    volume:S}=p;this.driver=l,this.passwordRotations=Sh(e).map(v=>new bi(e,v,m));let b=v=>(E,N)=>l.requestRestart(v,E,N);this.renewal=o&&new Hi(e,o,b("tls")),this.userPasswordRotation=
+    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:l}=e,{driver:u,lifecycle:p,executor:f,sentinelOrders:m}=n,{redis:y,
+    volume:S}=p;this.driver=u,this.passwordRotations=Sh(e).map(v=>new bi(e,v,m));let b=v=>(E,N)=>u.requestRestart(v,E,N);this.renewal=o&&new Hi(e,o,b("tls")),this.userPasswordRotation=
     i&&new Ri(e,i),s.hasSentinel&&(this.staleEntries=new _i(new Ni(e,b("entries")))),s.hasServer&&(this.clockSkew=new Mi(e,c.servers),this.memoryLimit=new Oi(e,r.memory,
-    y),this.fragmentationGuard=new xi(e),this.workload=new ki(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Di(e,{requestRestart:b("settings"),downAfter:()=>l.
-    memory.downAfter.isConfirmed?l.memory.downAfter.ms:void 0,wasWritable:()=>{R(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{
-    let{report:v}=l.memory.member,{role:E,pending:N}=l.memory.member.role;return v?.hasCaughtUp&&N===void 0&&E?.kind==="follower"?E:void 0},reapply:v=>l.reapply(v),
-    overridesAof:()=>S.isConverting||this.mayLackData,log:n.log});let A=[Zm(e,()=>l.peers.expireNearest()),...this.passwordRotations,this.userPasswordRotation,new gi(
-    r,a,d,u),this.renewal,r.gatewayPort!==void 0&&new mi(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Li(e),this.fragmentationGuard,this.workload,
-    s.hasServer&&new Ei(y,r.memory,()=>l.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new fi(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&
-    new Ai(e,S,v=>f.enqueueWrite("convert-data",v)),Uh(r.runDir)&&new Ti(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:b("addresses"),reapplyRole:()=>l.
+    y),this.fragmentationGuard=new xi(e),this.workload=new ki(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Di(e,{requestRestart:b("settings"),downAfter:()=>u.
+    memory.downAfter.isConfirmed?u.memory.downAfter.ms:void 0,wasWritable:()=>{R(u.observed)?.role==="replica"&&(u.observed.divergedRun=u.observed.server.run)},followerRole:()=>{
+    let{report:v}=u.memory.member,{role:E,pending:N}=u.memory.member.role;return v?.hasCaughtUp&&N===void 0&&E?.kind==="follower"?E:void 0},reapply:v=>u.reapply(v),
+    overridesAof:()=>S.isConverting||this.mayLackData,log:n.log});let A=[Zm(e,()=>u.peers.expireNearest()),...this.passwordRotations,this.userPasswordRotation,new gi(
+    r,a,d,l),this.renewal,r.gatewayPort!==void 0&&new mi(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Li(e),this.fragmentationGuard,this.workload,
+    s.hasServer&&new Ei(y,r.memory,()=>u.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new fi(e,()=>u.memory.member.role.role?.kind==="leader"),r.snapshots&&
+    new Ai(e,S,v=>f.enqueueWrite("convert-data",v)),Uh(r.runDir)&&new Ti(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:b("addresses"),reapplyRole:()=>u.
     reapply("role")})];this.tasks=A.filter(v=>!!v)}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,r]);return{...Object.fromEntries(e),...this.
     userPasswordRotation?.states}}tick(e){let n=1/0;for(let r of this.tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.
     driver.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return R(this.driver.observed)?.role==="master"&&!s}get mayLackData(){let{observed:e,memory:n}=this.driver;
@@ -1808,8 +1809,8 @@ data:
     POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?PS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
     PS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
     (s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,
-    unchanged:i}=this.props,a=OS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new sr({connection:u=>r.toServer(e,d?"watch":"peer",u),seen:a,queries:r.serverQueries(
-    e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:u=>this.localDelay(u),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
+    unchanged:i}=this.props,a=OS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new sr({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
+    e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
     let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=
     e.minReplicas;return this.confirmed=a,d});return new sr({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
     connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=xS();this.sentinels.set(
@@ -1825,12 +1826,12 @@ data:
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
     POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of ps(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+aP),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:u}=s;
-    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:u},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var fa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+aP),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
+    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var fa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
     at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function kS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function IS(t,{member:e,disk:n,
-    clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:u}=e;if(!u?.hasCaughtUp||!u.term.isWritable||o.state!=="r\
-    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let l=i.get(s.nearest);if(l?.pendingSince!==void 0||l?.view?.epoch!==u.term.epoch)return!1;
-    let p=j(t,u.term.master,1.2*Rt);return p?.isLeading===!0&&p.server==="running"&&Pm(t,n)}var cP=4500,ma=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
+    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
+    let p=j(t,l.term.master,1.2*Rt);return p?.isLeading===!0&&p.server==="running"&&Pm(t,n)}var cP=4500,ma=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
     kS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<cP}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
     return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var lP=100,ha=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new fa(d,c),this.peers=new ua({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new pa(e.incarnation,()=>this.
@@ -1847,9 +1848,9 @@ data:
     {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=MS}=this.props,{observed:s,peers:o}=this,
     i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),o.tick(i));o.setLocalProcess(s.server),s.confirmed=o.confirmed,
     s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<lP;if(e&&
-    c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let u=r(s,this.memory);this.decision=u;let{report:l}=u.memory.member,p=l!==void 0&&
-    l!==this.memory.member.report;this.memory=u.memory,p&&(n.publish(l),!this.canWait(l)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of u.log)
-    n.log(f);for(let f of u.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(u,i,d),this.heartbeats.expectWithin(u.needs.heartbeat,
+    c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&
+    u!==this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)
+    n.log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
     i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&IS(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
@@ -1857,7 +1858,7 @@ data:
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
     host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var xl=require("node:fs/promises"),ir=require("node:path");var CS=require("node:fs"),ya=require("node:fs/promises"),or=require("node:path");var TS=require("node:net");var _S={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function NS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
-    let u=Pt(t[a][d]);s.set(u,c).set(e[a][d],c),o.set(c,u)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Pt(d))??a);return{
+    let l=Pt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Pt(d))??a);return{
     isFormer:a=>i.has(a),canonical:a=>s.get(Pt(a))??a,like:(a,d)=>a!==void 0&&(0,TS.isIP)(a)===0?o.get(d)??d:d}}function LS(t,e,n,{canonical:r}=_S){let s=(0,or.join)(t,"sentinel"),{master:o,...i}=Ys(_((0,or.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:uP(o,
     _($d(t)),n,r),...i,hadData:(0,CS.existsSync)(Le(t,"had-data"))}}function uP(t,e,n,r){for(let o of(e??"").split(`
     `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function DS(t){let e=(0,or.join)(t,"sentinel");for(let n of await(0,ya.readdir)(
@@ -1865,23 +1866,23 @@ data:
     .conf"),e),Z($d(t),pP(n))])}function pP(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var ga=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),u=await(0,xl.readFile)((0,ir.join)(s.configDir,"redis.conf"),"utf8"),l=ho(s.runDir);q(l);let{password:p,userLines:f}=a.auth("server",i,Jm(s)),m=Du({template:zh(
-    u,s.engine,Kh(r.version)??""),loadDirectives:[Xm,...c],busyReplyMs:fS(o),bind:Qm(s),port:s.redisPort,dir:(0,ir.join)(s.dataDir,"redis"),pidFile:l,me:s.tls?ns(s):
+    n),l=await(0,xl.readFile)((0,ir.join)(s.configDir,"redis.conf"),"utf8"),u=ho(s.runDir);q(u);let{password:p,userLines:f}=a.auth("server",i,Jm(s)),m=Du({template:zh(
+    l,s.engine,Kh(r.version)??""),loadDirectives:[Xm,...c],busyReplyMs:fS(o),bind:Qm(s),port:s.redisPort,dir:(0,ir.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?ns(s):
     o.me,auth:{password:p,userLines:[...f,Ff(s.passwordsDir)]},login:Y(s,"replication",i.used),tls:d?.config});G((0,ir.join)(s.runDir,"redis.conf"),m),this.serverStarted(
     {token:r.token,aside:e===!0,substitute:n}),this.redis.order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){
     let n=this.sentinel.runningToken;n!==void 0&&(e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.
-    waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,u=(0,ir.join)(s.dataDir,"sentinel"),l=Fu({template:await(0,xl.readFile)(
-    (0,ir.join)(s.configDir,"sentinel.conf"),"utf8"),bind:js(s),port:s.sentinelPort,redisPort:s.redisPort,dir:u,masterName:s.masterName,me:o.nearest,servers:o.servers,
+    waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,l=(0,ir.join)(s.dataDir,"sentinel"),u=Fu({template:await(0,xl.readFile)(
+    (0,ir.join)(s.configDir,"sentinel.conf"),"utf8"),bind:js(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,me:o.nearest,servers:o.servers,
     sentinels:o.sentinels,sentinelIds:o.sentinelIds,auth:d.auth("sentinel",a),serverLogin:Y(s,"sentinel",i.used),sentinelLogin:Y(s,"sentinel",a.used),tls:c?.config,
-    ...n});await FS(s.dataDir,l,o.servers),Hh(s.runDir),this.sentinel.order("start",r.token)}};var Il=require("node:path");var jS=require("node:http");var fP=1e3;function $S(t){let e=AbortSignal.timeout(fP);return new Promise(n=>{(0,jS.request)({...t,path:xu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    ...n});await FS(s.dataDir,u,o.servers),Hh(s.runDir),this.sentinel.order("start",r.token)}};var Il=require("node:path");var jS=require("node:http");var fP=1e3;function $S(t){let e=AbortSignal.timeout(fP);return new Promise(n=>{(0,jS.request)({...t,path:xu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}function WS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
     ed"}}var US=require("node:net");var mP=["ECONNREFUSED","ECONNRESET"];function BS(t,e,n){let r=(0,US.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
     n("done")}),r.once("error",({code:s})=>n(mP.includes(s)?"done":"refused"))}var Pl=require("node:fs"),VS=require("node:fs/promises"),qS=require("node:path");var HS=Buffer.alloc(512),hP=["ENOSPC","EDQUOT"],Sa=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,qS.join)(this.dataDir,
     "disk-probe"),Pl.constants.O_WRONLY|Pl.constants.O_CREAT,432),await this.file.write(HS,0,HS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,VS.statfs)(this.
     dataDir),this.file.sync()]);return e*n<gc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,hP.includes(e.code)?"refused":
     "failed"}}};var kl=require("node:path");async function GS(t){let e=(0,kl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Ut((0,kl.join)(e,n))}catch(n){
-    if(n.code!=="ENOENT")throw n}}var yP=["CONFIG","SET","appendonly","yes"],va=class{constructor(e,n,r,s,o,i,a,d,c,u,l){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
-    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=u;this.guard=l;this.diskProbe=new Sa(e.settings.dataDir),this.markLink=new Ee(en(e,e.settings.
+    if(n.code!=="ENOENT")throw n}}var yP=["CONFIG","SET","appendonly","yes"],va=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new Sa(e.settings.dataDir),this.markLink=new Ee(en(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;markLink;diskProbe;writeQueue=Promise.resolve();flushing;unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"kill-script":()=>{this.killScript()},"end-sentinel":e=>this.attempt(e.do,()=>this.engines.
@@ -1910,8 +1911,8 @@ data:
     writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.
     message}`))}};var _l=require("node:fs"),Ra=require("node:path");var YS=require("node:timers/promises"),Tl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
     this.delayMs=Math.min(2*n,this.maxMs),await(0,YS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function wa(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Tl(n,r);for(let c=1;;c++){try{return await t()}catch(u){if(performance.now()>
-    a)throw u;i?.(u,c)}await d.wait(o)}}var Nt=require("node:fs"),ba=require("node:path");var Rs=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ba.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Tl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),ba=require("node:path");var Rs=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ba.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
     exec(_(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${mr(`${this.pathPrefix}.waiting`)} ${mr(`${this.pathPrefix}\
     .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=KS(`${this.pathPrefix}.waiting`),this.running=KS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
@@ -1930,8 +1931,8 @@ data:
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
-    let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let u=n.servers.get(n.plan.
-    me);u?.info?.loading===!1&&u.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
+    let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
+    me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
     !0&&s.token===o;a&&this.waiting.clear(XS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,Ra.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
@@ -1939,8 +1940,8 @@ data:
     0);this.needsFullSync=s&&o||(0,_l.existsSync)(Le(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,Ra.join)(n.runDir,"promote")),q($e(n.runDir));
     let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(XS,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
-    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},u=Vt(n.dataDir)?.id,{data:l,fingerprint:p}=await this.volume.inspect(e.version,c,u);d!==void 0&&this.
-    write({...this.saved,failure:{status:d,fingerprint:p}}),l.fault!==void 0&&r(g("data-unreadable",{},l.fault)),this.data=l})}exitedEarly(){let e=this.redis.lastExit(),
+    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Vt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
+    write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
     {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Nl||zS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
     server?.substitute&&(0,_l.existsSync)(ho(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
@@ -1950,12 +1951,12 @@ data:
     context;return LS(e.dataDir,e.masterName,n.servers,r)}};var QS=require("node:path");var Aa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
     seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<ec||n?.isPreparing||n?.isLeading)return;q((0,QS.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
-    {order:"promote"},i))}};var Ma=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new oo(e);let{servers:c,sentinels:u}=this.transport;
-    this.facts=new pi(o.dataDir),this.lifecycle=new Ea(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:l,sentinel:p}=this.lifecycle;this.lifecycle.
+    {order:"promote"},i))}};var Ma=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new oo(e);let{servers:c,sentinels:l}=this.transport;
+    this.facts=new pi(o.dataDir),this.lifecycle=new Ea(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
     poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new ci(o.dataDir);let S={agentId:(0,JS.randomBytes)(8).toString(
-    "hex"),epochRecord:this.recordFile.read(),server:l.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},b=new Yo(e,ee=>this.executor.enqueueWrite(
+    "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},b=new Yo(e,ee=>this.executor.enqueueWrite(
     "save-incarnation",ee));this.driver=new ha({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:b});let{peers:A,results:v}=this.driver,E=new ti(
-    e,u,A.sentinels,S.agentId);this.roles=new Co(e,()=>gp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let N=new ga(e,l,p,ee=>this.guard.aroundStart(
+    e,l,A.sentinels,S.agentId);this.roles=new Co(e,()=>gp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let N=new ga(e,u,p,ee=>this.guard.aroundStart(
     ee,()=>this.prepareData(ee)),ee=>this.lifecycle.started(ee));this.restartSnapshot=new Fo(e,c,this.lifecycle),this.promotionRequest=new Aa(o.runDir,d),this.overrideRequest=
     new _o(o,d,()=>this.dropStagedFiles());let X={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new Ko(X);let P=new no(e,c);this.
     guard=new ai({dataDir:o.dataDir,snapshots:o.snapshots,server:P,observed:()=>this.driver.observed,log:d,isChosen:()=>this.driver.memory.member.report?.isPreparing===
@@ -2007,28 +2008,28 @@ data:
     return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Ge((0,Dl.join)(this.dir,r));if(s===void 0)return{
     user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=rt(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
     changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function OP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function iv(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=As(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>Fl(p,f,await d(
-    {host:p,port:f},"PING")),u=async p=>{let f={host:p,port:i,...Y(t,"agent",PP(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?$n(m.reply):
-    void 0;return y?{...Fl(p,i,await d(y,"PING")),master:td(y)}:Fl(p,i,m)},l=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,gm)),...r.map(u),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${l}`,Number(f)))])}async function av(t){let e=As(t),n=s=>Ye({host:s,port:t.
+    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...Y(t,"agent",PP(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?$n(m.reply):
+    void 0;return y?{...Fl(p,i,await d(y,"PING")),master:td(y)}:Fl(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
+    void 0?[]:n.map(p=>c(p,gm)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}async function av(t){let e=As(t),n=s=>Ye({host:s,port:t.
     sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function Fl(t,e,n){let r=(0,sv.isIP)(
     t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind==="denied"||s;return{service:r,port:e,problem:o?void 0:
     Ie(n)}}function PP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return nt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function As(t){if(!t.
     tls||!kt(t))return;let{value:e,fault:n}=er(t.tls.dir,Jn(t,t.tls));if(!e)throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}
     async function dv(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
-    ""?[]:st(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(l=>(0,ov.join)(o,l))].map(l=>{let{value:p,fault:f}=Ge(l);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${l}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(l=>nt.load(s,{},l)),u=new ar(s,o,i);return{acceptedFor:await kP(t,i,e),isCurrent:d.
-    includes(e)||c.some(l=>l?.used===e),isRotating:c.some(l=>l?.accepted)||i.some(l=>u.hashesOf(l).length>1)}}async function kP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
-    redisPort:i,sentinelPort:a}=t,d=As(t),c=new Set;for(let u of[...s?[i]:[],...o?[a]:[]]){let l=async(f,m)=>{let y=await Ye({host:r,port:u,tls:d},["AUTH",f,m],2500,
-    Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${u} could not be tested: ${Ie(
-    y)}.`)},p=u===a&&await l("default",(0,rv.randomUUID)());for(let f of p?e:["default",...e])await l(f,n)&&c.add(f);t.users&&await l("agent",St(n,"agent"))&&c.add(
-    "agent")}return[...c]}function Ia({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function cv(t,e,n){if(!e)return(u,l)=>({host:u,port:l});let r=hi(t,n),s=e.resolver(
-    ns(t),r),o=t.tls?.transition;if(!o)return s;let i=(u,l)=>({host:r.get(u)??u,port:l}),a=kt(t)?s:i,{local:d,redisPort:c}=t;return(u,l)=>u!==d?a(u,l):{host:d,port:(l===
+    ""?[]:st(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,ov.join)(o,u))].map(u=>{let{value:p,fault:f}=Ge(u);if(p===void 0)throw new Error(`A new pod co\
+    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>nt.load(s,{},u)),l=new ar(s,o,i);return{acceptedFor:await kP(t,i,e),isCurrent:d.
+    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function kP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    redisPort:i,sentinelPort:a}=t,d=As(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ye({host:r,port:l,tls:d},["AUTH",f,m],2500,
+    Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Ie(
+    y)}.`)},p=l===a&&await u("default",(0,rv.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",St(n,"agent"))&&c.add(
+    "agent")}return[...c]}function Ia({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function cv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=hi(t,n),s=e.resolver(
+    ns(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=kt(t)?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
     c?o.redis:o.sentinel).plain}}var lv="cli-password.",IP=6e4;function pv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
     tics":"default"),s=TP(t,e,r);for(let{path:a,modifiedAt:d}of fv(t.runDir,new RegExp(`^${lv}`)))Date.now()-d>IP&&q(a);let o=(0,Ms.join)(t.runDir,`${lv}${(0,uv.randomUUID)()}`);
     Jt(o,`${s??""}
     `);let i=[..._P(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function TP(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:st(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:u}=Ge((0,Ms.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${u}.`);return c}
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Ge((0,Ms.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
     let i=r?.default!=="closed";if(n==="default"&&i)return $l(t,e);let a=r&&Zt.find(c=>c===n);if(a)return St($l(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
     iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function _a(t,e,n){let r=e==="redis"?t.redisPort:t.sentinelPort,s=Y(
     t,n,$l(t,e));return{host:t.local,port:r,tls:As(t),...s}}function $l({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r==="sentinel"?e:"same",o=typeof s==
@@ -2044,19 +2045,19 @@ data:
     denials:[...s.denials,...o]}}async function hv(t,e,n){let r={..._a(t,e,"diagnostics"),connectTimeoutMs:mv},s=jt.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
     agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,mv);if(i.kind!=="reply")throw new Error(Ie(i));return i.reply})}finally{s.close()}}async function LP(t){
     let e=await yv(t);await(0,Hl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([yv(t),t("SLOWLOG","GET",String(NP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=oe(
-    n,"server_time_usec",0)/1e6,a=([,,,,c,u])=>!vv.test(u)&&!c.endsWith(`:${n.get("master_port")}`),d=$t(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
-    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await FP(t,r.filter(a),i),latency:s.map(([c,u,l])=>({event:c,ageSeconds:i-u,ms:l})),hosts:ro(d).
+    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!vv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=$t(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
+    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await FP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ro(d).
     slice(0,CP),readers:Bl(d.map(fp).filter(({bytes:c})=>c>0))}}async function yv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
     startsWith("errorstat_")||DP.test(n)))}var DP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
     async function FP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    u,l]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?u[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Wl(m),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Od(l)}});return Promise.all(i)}async function gv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,u)=>u%2===1&&r[u-1]===d)??""),[o]=$t(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Zt.some(d=>d===i);return!o||a||vv.
+    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Wl(m),bytes:y}:
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Od(u)}});return Promise.all(i)}async function gv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=$t(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Zt.some(d=>d===i);return!o||a||vv.
     test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
     s("age-seconds"))}})}var jP=200,bv=5,$P=1e3,Sv=120;async function WP(t,e,n){let r=[...Vs(e)].map(([a,d])=>({db:a,keys:d})),s=new Ul,o=performance.now()+n,i=!0;for(let[
-    a,{db:d}]of r.sort((c,u)=>c.keys-u.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let u="0";do{let l=performance.
-    now(),[p,f]=await t("SCAN",u,"COUNT",String(jP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())s.add(d,S,m[y]);u=p,await(0,Hl.setTimeout)(
-    performance.now()-l)}while(u!=="0"&&performance.now()<c);i&&=u==="0"}return{...s.result,total:ld(e),isComplete:i}}function Wl(t){return t.length>Sv?`${t.slice(0,
+    a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let l="0";do{let u=performance.
+    now(),[p,f]=await t("SCAN",l,"COUNT",String(jP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())s.add(d,S,m[y]);l=p,await(0,Hl.setTimeout)(
+    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:ld(e),isComplete:i}}function Wl(t){return t.length>Sv?`${t.slice(0,
     Sv)}\u2026`:t}function UP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ul=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
     "number")return;let s=UP(n),o=this.patterns.size<$P||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
     1,bytes:a+r}),r<=(this.largest[bv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Wl(n));this.largest=Bl([...d,{db:e,name:Wl(n),bytes:r}])}get result(){
@@ -2113,32 +2114,32 @@ data:
     n.position-1;if(d>De)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===De}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
     next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Un))throw a;return s}}function*lk(t,e){if(e!==se.sizes)return yield*ZP(t),0;yield*t.skip(1);
     let n=yield*t.length();return yield*t.length(),n}function*uk(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*Lv(t),yield*Dv(t)):
-    ik.includes(n)?yield*ak(t,n,{field:()=>{}}):yield*tk(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var pk=25;async function Kl(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Fe(t,"",e),c=await fk(r),u=hk(t.path,s,n||e===void 0),
-    l=[...i===void 0?[]:[`Damage: ${i}.`],...c.report,...u.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The fil\
-    es do not show how up to date they are."],p=Fn({base:fn,increments:[mn]});return{report:l,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(u.
-    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await Z((0,An.join)(f,fn),jv(c)),await Z((0,An.join)(f,mn),jv(u)),await Z(
+    ik.includes(n)?yield*ak(t,n,{field:()=>{}}):yield*tk(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var pk=25;async function Kl(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Fe(t,"",e),c=await fk(r),l=hk(t.path,s,n||e===void 0),
+    u=[...i===void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The fil\
+    es do not show how up to date they are."],p=Fn({base:fn,increments:[mn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.
+    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await Z((0,An.join)(f,fn),jv(c)),await Z((0,An.join)(f,mn),jv(l)),await Z(
     (0,An.join)(f,Se),p)}}}async function*jv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function fk(t){if(t===void 0)return{pieces:Vd(),
     report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,An.basename)(t),{size:n}=await w.stat(t);if(await mk(t,n))return{pieces:[
     {path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await Js(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Fv(
     r,n);if(o===0)return{pieces:Vd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(se.end),Buffer.alloc(De)]),c=a?`all ${o} keys are readable.\
      ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,
-    u=Math.max(n-s-d.length,Math.round((i-o)*(s/o+pk)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:u}}async function mk(t,e){let n=new La(
+    l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+pk)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}async function mk(t,e){let n=new La(
     Buffer.alloc(De));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;throw r}}function hk(t,e,n){let r=[],
-    s=[],o=!1,i=0;for(let{name:a,size:d,readable:c,hasGap:u,isAltered:l,lostBytes:p,end:f}of e){let m=(0,An.join)(t,a),y=n?c.slice(0,1):c,S=o?[]:y.filter(v=>v.start<
+    s=[],o=!1,i=0;for(let{name:a,size:d,readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}of e){let m=(0,An.join)(t,a),y=n?c.slice(0,1):c,S=o?[]:y.filter(v=>v.start<
     v.end);for(let v of S)r.push(...v.start>0?[jp]:[],{path:m,...v});let b=Math.max(d,f+p),A=[{end:0},...S].map((v,E)=>({start:v.end,end:S[E]?.start??b})).filter(v=>v.
     start<v.end&&v.end-v.start!==bo.length);i+=A.reduce((v,E)=>v+E.end-E.start,0);for(let v of A)s.push(`${a}: MISSING: the writes in bytes ${v.start} to ${v.end} o\
-    f ${b}.`);l&&!u?s.push(`${a}: ALTERED: the checksum does not match, so at least one write is wrong.`):A.length===0&&s.push(`${a}: intact.`),o||=n&&A.length>0}return{
+    f ${b}.`);u&&!l?s.push(`${a}: ALTERED: the checksum does not match, so at least one write is wrong.`):A.length===0&&s.push(`${a}: intact.`),o||=n&&A.length>0}return{
     pieces:r,report:s,unreadableBytes:i}}var yk=1.5,xs=100,gk=3e3;async function Ue(t){let{known:e,memory:n,...r}=Wi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
     state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Wv(t,e){let n=await Ue(t),r=({info:s})=>s?.linkUp&&
     s.offset<e;for(let s=0;r(n)&&s<gk;s+=xs)await(0,$v.setTimeout)(xs),n=await Ue(t);return n}async function ja(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=Sk(
-    t,e)??await vk(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Fa.join)(t.dataDir,"redis"),u=(await Xn(c)).map(async({name:p})=>({name:p,
-    bytes:await es(c,[p])})),l=s?.term.isWritable?"master":"head";return{state:Gs(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?l:r.server.state===
-    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(u)}}function Sk({ordinal:t},{known:e,
+    t,e)??await vk(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Fa.join)(t.dataDir,"redis"),l=(await Xn(c)).map(async({name:p})=>({name:p,
+    bytes:await es(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:Gs(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
+    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function Sk({ordinal:t},{known:e,
     own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??tn(s,t,{run:o.run,info:r})??
     {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function vk(t,{
-    known:{epochRecord:e},own:n,info:r},s){let o=await Bv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,u=await wk(t.dataDir,
-    a),l={file:c,received:u,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,l).received:u,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
+    known:{epochRecord:e},own:n,info:r},s){let o=await Bv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await wk(t.dataDir,
+    a),u={file:c,received:l,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
     !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,b=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
     c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Vt(t.dataDir)?.id,
     forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await bk(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
@@ -2153,7 +2154,6 @@ data:
     command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Uv(n)}}var Ha=require("node:fs"),Xv=require("node:path"),Ql=require("node:timers/promises");var Yv=require("node:timers/promises");var Wa=require("node:crypto");function Ua(t,e){return(0,Wa.createHmac)("sha256",e).update(t).digest("hex")}function qv(t,e,n){return Ua(`switchover ${t} ${e}`,n)}
     function Xl(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Wa.timingSafeEqual)(n,r)}var Rk=1e4;async function Ba(t,...e){let n=await Ye(t,e,Rk);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ie(n)}`)}
     async function Ps(t){return Tu(String(await Ba(t,"INFO")))}var ZG=64*1024;var sY=2**20;var Gv=100,Ek=6e4;async function Kv(t){let e=await Ps(t);await wa(()=>Ba(t,"BGSAVE"),{delayMs:Gv,timeoutMs:Ek});let n=await Ps(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ps(
-    t))await(0,Yv.setTimeout)(Gv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var zv=3e4,zl="another recovery is running on this server.";function we(t){return new Error(`Nothing was done, because ${t}`)}async function Qv(t,e,n){let r=await Ue(
 immutable: true
 ---
 apiVersion: v1
@@ -2170,12 +2170,13 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-agent-6e5f33b3
+  name: quickstart-agent-80ed3ea6
 data:
   agent.cjs.part3: |
+    t))await(0,Yv.setTimeout)(Gv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var zv=3e4,zl="another recovery is running on this server.";function we(t){return new Error(`Nothing was done, because ${t}`)}async function Qv(t,e,n){let r=await Ue(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await ja(t,r,n);if(d!==e)throw we("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(Mk(r)||o.server.state!=="waiting"))throw we("this server is not waiting for a master. Run 'cdkrs status'.");let u=!c&&s&&Br(s,ks(r).slice(
-    1),!0);if(u)throw new Error(`Nothing was done. ${u}`);let l=c?.damage==="inside"?await $a(t,n):void 0;return Zv(t,r,l,!c)}async function Jv(t,e){if(!t.persistent)
+    mand again.");if(i&&!a&&(Mk(r)||o.server.state!=="waiting"))throw we("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Br(s,ks(r).slice(
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await $a(t,n):void 0;return Zv(t,r,u,!c)}async function Jv(t,e){if(!t.persistent)
     throw we("a topology without persistence cannot keep its current data.");let n=await Ue(t),r=await $a(t,e);if(t.snapshots&&n.info?.keys&&!await Kv(_a(t,"redis",
     "agent")))throw we("the server could not save its current data. Free space on its volume.");return Zv(t,n,r,!1)}async function Zv(t,e,n,r){let{runDir:s,dataDir:o}=t,
     i=()=>(0,Ha.existsSync)($e(s));if(i())throw we(zl);e.own?.server==="recovering"?await Jl(t):await tw(t,e);let a=Math.max(0,...ks(e).map(({term:c})=>c.epoch));await(n?
@@ -2228,7 +2229,7 @@ data:
     lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",Ga(n.failover.
     lastCrashMs)),Be("stalls_total","Number of times that the agent process was stalled.",s.stalls),Be("stalled_seconds_total","Total time that the agent was stalle\
     d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Be(
-    "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,u])=>[{decision:c},u])),$("certificate_expires_timest\
+    "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),$("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),$("resident_memory_bytes","Resident memory of the agent.",process.
     memoryUsage.rss())])}function ww(t,e,n){return tu("redis_sentinel_agent_",[bw(),Rw(t),...Ew([...e].map(Aw(n)))])}function bw(){return $("build_info","Always 1. \
     The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function _k(t){return[$("phase","1 for the topology's current phase (such as ac\
@@ -2271,21 +2272,21 @@ data:
      this server as master`)}function Bk(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Mn("the server is the master");if(e.member.report?.
     replication?.lagging.includes(r.ordinal))return Mn("the lag exceeds maxLag");let o=L(t,n-me).master;return o===s.master?void 0:On(`the replica replicates from ${s.
     master}, but the Sentinels report ${o} as master`)}function Mn(t){return{reason:t,certain:!0}}function On(t){return t===void 0?void 0:{reason:t,certain:!1}}var Hk=3e4,Vk={reason:"the pod does not accept clients yet",certain:!1};function Pw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
-    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),u=c?t.realNow()-c.decidedAt:0;return u>Hk?`no decision for ${Math.round(u/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let u=a();if(!u)return{reason:d(),certain:!1};let l=Mw(c,u.observed,u.memory,t.now());if(c==="sentinel"&&!M(
-    u.observed))return l;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return l??(p?.isOpen===!1?Vk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,xw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:u}=s;
-    if(!c)return ww({unmet:u},e.reasons,t.realNow());let{observed:l,memory:p,decision:f,counters:m}=c,y={...Ow(c,r),unmet:u};return vw({observed:l,memory:p,decision:f,
-    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:u,isTestingSentinel:l}=s;if(!c)return{version:$i,conditions:Sn({unmet:u}),
+    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>Hk?`no decision for ${Math.round(l/1e3)} s`:
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Mw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
+    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?Vk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,xw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
+    if(!c)return ww({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Ow(c,r),unmet:l};return vw({observed:u,memory:p,decision:f,
+    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:$i,conditions:Sn({unmet:l}),
     waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:b}=m??{},A=c.tasks.passwordRotations.map(E=>E.status.text).join("; ")||"no passwor\
-    d",v={...Ow(c,r),unmet:u};return{version:$i,conditions:Sn(v),isTestingSentinel:l,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
+    d",v={...Ow(c,r),unmet:l};return{version:$i,conditions:Sn(v),isTestingSentinel:u,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:N})=>({ordinal:E,lagMs:Math.round(N)})),isSwitchingOver:f.
     switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:ws(f),why:{...Object.fromEntries(
     y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&
     {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),
     sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var qk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Ow(t,e){
-    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,u=o.workload?.refusal??(n.isGatewayDown?qk:void 0),{minReplicas:l}=n.
-    plan;return{master:i?.role==="master"?{replicasInSync:Yk(n,i),minReplicas:l,refusal:u}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Gk(n,r):void 0,
+    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?qk:void 0),{minReplicas:u}=n.
+    plan;return{master:i?.role==="master"?{replicasInSync:Yk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Gk(n,r):void 0,
     workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
     ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
     fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
@@ -2304,14 +2305,14 @@ data:
     if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Kr(t);return nI(n,String(t.headers[Uo]),e)?Ws(e.settings.runDir,id(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
      the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function nI(t,e,{
-    settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[rt(o),rt(i),...d].some(u=>Xl(
-    e,qv(n.topology,t,u)))}var Ya=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=kw(),i=()=>e()&&o();this.checks.
+    settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[rt(o),rt(i),...d].some(l=>Xl(
+    e,qv(n.topology,t,l)))}var Ya=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=kw(),i=()=>e()&&o();this.checks.
     add(i),r.once("close",o),await Ed(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var jw=require("node:fs"),Ts=require("node:path"),Ja=require("node:timers/promises");var rI=50,Tw=2e3,sI=5e3;async function _w(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Ae):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
     ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=at(
-    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,u=[i.sender,0,e,a,d,0].join(","),[l,p,f]=await Promise.all([c(),t(["P\
-    UBLISH","__sentinel__:hello",u]),c()]);if(!Number.isNaN(l+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||l<rI))return f<l?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ka=class{isIgnored=!1;behind;get isPending(){
+    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
+    UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
+    ssages (${p.message})`};if(!(p.kind!=="reply"||u<rI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ka=class{isIgnored=!1;behind;get isPending(){
     return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Tw?I(n.get(e.nearest),r-
     Tw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
     since>=sI}};var He=require("node:fs/promises"),nu=require("node:path");var oI=["EACCES","EPERM"],iI=["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"];async function Nw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=He.constants;for(let o of[...t,
@@ -2329,10 +2330,10 @@ data:
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
     dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Ts.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async l=>{this.found=l,e.set("agent",`volume: ${Fw(l)}`,"error"),await(0,Ja.setTimeout)(Dw)},i=this.parts.some(l=>this.
-    hasRunFile(`${l}.running`)),a=l=>(0,Ts.join)(n,l),d=i?[]:[n,...this.parts.map(a),(0,Ts.join)(n,"redis",le)];for(;;){let l=await Nw(d,mI.map(a));if(!l)break;await o(
-    {access:l})}this.found={};let c=l=>e.set("agent",`checking that ${l} no longer uses this volume`),u=i?void 0:await this.owner.claim(c);for(;u!==void 0;)await o(
-    {otherOwner:u});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Ee(br(e,n.nearest)),[i,a]=[0,
+    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Fw(u)}`,"error"),await(0,Ja.setTimeout)(Dw)},i=this.parts.some(u=>this.
+    hasRunFile(`${u}.running`)),a=u=>(0,Ts.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ts.join)(n,"redis",le)];for(;;){let u=await Nw(d,mI.map(a));if(!u)break;await o(
+    {access:u})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.owner.claim(c);for(;l!==void 0;)await o(
+    {otherOwner:l});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Ee(br(e,n.nearest)),[i,a]=[0,
     0];for(;i<ru;){let d=this.hasRunFile("sentinel.running")?await _w(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
     isAccepted===!1&&a===ru&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=ru?await(0,Ja.setTimeout)(fI):await(0,Ja.setTimeout)(this.hasRunFile(
     "sentinel.running")?pI:Dw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Cw(this.settings.dataDir);e!==
@@ -2369,15 +2370,15 @@ data:
     if(t.join(" ")!=="status")throw new Error(`${bI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Ns(t){try{console.log(JSON.stringify(await t()))}catch(e){
     console.error(e.message),process.exitCode=1}}async function EI(t){lh(t,xe);let e=new Va,n=new qa(()=>e.realNow()),r=new Ya,s={hasNames:!1},o=[],i=t.hasServer&&t.
     persistent?new ri(t.dataDir):void 0,a=new Za(t),d=Pw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
-    tlsStore?.secureContext;await Iw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let u=new ka(()=>nv(d.readyz));t.hasServer&&await u.serve(
-    t.rolePort,t.bind);let l=()=>Fh({settings:t,waiting:ur=>n.set("agent",ur)}),p=t.tls&&await l();p&&Wh(t,p),s.hasNames=!0;let f=await eu(t,t.passwordFile,"passwor\
-    ds",n),m=await gw(t,f,n),y=await Sw(t,n),S=p??await l();await a.awaitVolume(n),n.clear("agent");let b=ih(t,S),A=mw(t,b),v=NS(t,S,b,Ii(t.runDir)),E=cv(t,y,S),{usersDir:N,
+    tlsStore?.secureContext;await Iw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new ka(()=>nv(d.readyz));t.hasServer&&await l.serve(
+    t.rolePort,t.bind);let u=()=>Fh({settings:t,waiting:ur=>n.set("agent",ur)}),p=t.tls&&await u();p&&Wh(t,p),s.hasNames=!0;let f=await eu(t,t.passwordFile,"passwor\
+    ds",n),m=await gw(t,f,n),y=await Sw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let b=ih(t,S),A=mw(t,b),v=NS(t,S,b,Ii(t.runDir)),E=cv(t,y,S),{usersDir:N,
     passwordsDir:X}=t,P=N===void 0?void 0:new ar(X,N,st(t)),ee=new Ks(t,f,P);await dm(t.dataDir,xe),Ze=new xa({settings:t,plan:A,passwords:f,sentinelPasswords:m,tlsStore:y,
-    endpointOf:E,memberNames:v,accounts:ee,userPasswords:P,clock:e,log:xe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),u.update(),Ze&&a.announcements.review(Ze.observed,
+    endpointOf:E,memberNames:v,accounts:ee,userPasswords:P,clock:e,log:xe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),l.update(),Ze&&a.announcements.review(Ze.observed,
     Ze.memory.announcement)}),xe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await Ze.
     start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...AI(t,Ze));for(let ur of o)ur.start();let xn=await Vh({settings:t},S);xe(g("addresses-changed",{names:Object.
     keys(xn).join(","),to:Object.values(xn).join(",")})),process.exit(0)}function AI(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
-    d={bind:n,staleMs:a,log:xe,stalled:()=>e.stalled()},c=(u,l)=>{let p=Ia(t,u);return p?[new ed({...d,of:u,port:l,inside:p,mayOpen:()=>e.mayAdmitClients(u)})]:[]};
+    d={bind:n,staleMs:a,log:xe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Ia(t,l);return p?[new ed({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};
     return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Ww(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);xe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Ze?.stop(),process.exit(0)});process.on("uncaughtExce\
     ption",Ww);process.on("unhandledRejection",Ww);RI(process.argv.slice(2)).catch(t=>{xe(W(t.message)),process.exit(1)});

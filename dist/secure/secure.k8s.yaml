@@ -546,13 +546,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-be164e29
-      ConfigMap/secure-agent-8160bc60
-      ConfigMap/secure-agent-6e5f33b3
+      ConfigMap/secure-agent-b17a1ce3
+      ConfigMap/secure-agent-8a651ad3
+      ConfigMap/secure-agent-80ed3ea6
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-65a0d37d
       ConfigMap/secure-verify-efe8a775
-      Job.batch/secure-verify-075b3339
+      Job.batch/secure-verify-f34397b1
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
@@ -1014,11 +1014,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-be164e29
+                  name: secure-agent-b17a1ce3
               - configMap:
-                  name: secure-agent-8160bc60
+                  name: secure-agent-8a651ad3
               - configMap:
-                  name: secure-agent-6e5f33b3
+                  name: secure-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1302,7 +1302,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-075b3339
+  name: secure-verify-f34397b1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1315,7 +1315,7 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-5bf9081d
+        redis-sentinel.cdk8s.io/verifies: secure-85326dc3
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

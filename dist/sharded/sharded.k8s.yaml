@@ -475,9 +475,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-be164e29
-      ConfigMap/shard-a-agent-8160bc60
-      ConfigMap/shard-a-agent-6e5f33b3
+      ConfigMap/shard-a-agent-b17a1ce3
+      ConfigMap/shard-a-agent-8a651ad3
+      ConfigMap/shard-a-agent-80ed3ea6
       ConfigMap/shard-a-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -852,11 +852,11 @@ spec:
               - configMap:
                   name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-be164e29
+                  name: shard-a-agent-b17a1ce3
               - configMap:
-                  name: shard-a-agent-8160bc60
+                  name: shard-a-agent-8a651ad3
               - configMap:
-                  name: shard-a-agent-6e5f33b3
+                  name: shard-a-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -1489,9 +1489,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-be164e29
-      ConfigMap/shard-b-agent-8160bc60
-      ConfigMap/shard-b-agent-6e5f33b3
+      ConfigMap/shard-b-agent-b17a1ce3
+      ConfigMap/shard-b-agent-8a651ad3
+      ConfigMap/shard-b-agent-80ed3ea6
       ConfigMap/shard-b-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -1866,11 +1866,11 @@ spec:
               - configMap:
                   name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-be164e29
+                  name: shard-b-agent-b17a1ce3
               - configMap:
-                  name: shard-b-agent-8160bc60
+                  name: shard-b-agent-8a651ad3
               - configMap:
-                  name: shard-b-agent-6e5f33b3
+                  name: shard-b-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288
@@ -2503,9 +2503,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-be164e29
-      ConfigMap/shard-c-agent-8160bc60
-      ConfigMap/shard-c-agent-6e5f33b3
+      ConfigMap/shard-c-agent-b17a1ce3
+      ConfigMap/shard-c-agent-8a651ad3
+      ConfigMap/shard-c-agent-80ed3ea6
       ConfigMap/shard-c-config-91ca376a
     redis-sentinel.cdk8s.io/library-version: 0.1.0
     redis-sentinel.cdk8s.io/objects: |
@@ -2880,11 +2880,11 @@ spec:
               - configMap:
                   name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-be164e29
+                  name: shard-c-agent-b17a1ce3
               - configMap:
-                  name: shard-c-agent-8160bc60
+                  name: shard-c-agent-8a651ad3
               - configMap:
-                  name: shard-c-agent-6e5f33b3
+                  name: shard-c-agent-80ed3ea6
         - name: auth
           secret:
             defaultMode: 288

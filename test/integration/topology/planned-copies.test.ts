@@ -169,10 +169,17 @@ const STALLS_AFTER_PROMISE = {
   from: 'const { position } = joinedWith;',
   to: "const { position } = joinedWith; if (position.wasMaster && position.stream) process.kill(process.pid, 'SIGSTOP');",
 };
+/** If its Sentinel reports the new master first, the agent demotes its server before it joins the new term. */
+const STALLS_BEFORE_DEMOTION = {
+  source: 'election/role-changer.ts',
+  from: 'const demotion =',
+  to: "if (wasMaster && role.kind === 'sealed' && !role.staysMaster) process.kill(process.pid, 'SIGSTOP'); const demotion =",
+};
 
 it('reports the copy of a master that has written after its switchover, and rewritten its AOF', LONG, async () => {
   const props = { writeSafety: { minReplicasToWrite: 0 } };
-  const { rehearsal, master, replica } = await started(props, await patchedAgent(STALLS_AFTER_PROMISE));
+  const agent = await patchedAgent(STALLS_AFTER_PROMISE, STALLS_BEFORE_DEMOTION);
+  const { rehearsal, master, replica } = await started(props, agent);
   const { view } = rehearsal;
   const switching = switchOver(rehearsal, master, replica).catch(() => {});
   await rehearsal.until(async () => (await view.info(replica)).role === 'master', 'no promotion');
@@ -225,6 +232,31 @@ it.for([
 it.for<[string, RedisSentinelProps]>([
   ['default', {}],
   ['Valkey', { engine: Engine.valkey() }],
+  ['snapshots', SNAPSHOTS],
+])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
+  skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
+  const { rehearsal, master, replica, other } = await started(props);
+  if (!props.persistence) await untilMarked(rehearsal);
+  // No mark follows, so the files do not show that the message has advanced the offset.
+  rehearsal.signalAgent(master, 'SIGSTOP');
+  await rehearsal.view.redis(master, 'PUBLISH', 'events', 'm'.repeat(100_000));
+  await addKeys(rehearsal, master, 'shared', 1, [replica, other]);
+  await writeWithout(rehearsal, master, replica, other);
+  await sleep(2500); // Wait for the replica's agent to poll.
+  rehearsal.freeze(replica);
+  await rehearsal.crashPod(master);
+  rehearsal.loseVolume(master);
+  rehearsal.thaw(other);
+  rehearsal.start([master]);
+  await rehearsal.until(async () => (await rehearsal.view.redis(master, 'DBSIZE')) === 101, 'no failover');
+  rehearsal.thaw(replica);
+  await rehearsal.until(() => timesLogged(rehearsal, replica, 'folder=') > 0, 'no copy is labelled');
+  expect(keptFolders(rehearsal)).toEqual([expect.stringContaining(`/${replica}/`)]);
+});
+
+it.for<[string, RedisSentinelProps]>([
+  ['default', {}],
+  ['Valkey', { engine: Engine.valkey() }],
 ])('SENTINEL FAILOVER on an idle topology reports no copy: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master } = await started(props);
@@ -235,8 +267,7 @@ it.for<[string, RedisSentinelProps]>([
 
 it('SENTINEL FAILOVER under writes reports a copy, because it loses some', LONG, async () => {
   const { rehearsal, master } = await started();
-  // The comparison is exact only to the size of the Pub/Sub messages since the last mark, so each write is larger.
-  const writer = rehearsal.writer({ perSecond: 100, keys: 'k'.repeat(8000) });
+  const writer = rehearsal.writer({ perSecond: 500 });
   await acknowledged(rehearsal, writer, 100);
   await failOver(rehearsal, master);
   expect((await writer.report()).lost).toBeGreaterThan(0);

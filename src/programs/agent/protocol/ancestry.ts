@@ -15,6 +15,8 @@ export interface HeldData {
   readonly position: Position;
   /** The replication ID of the data, if the position does not show it. */
   readonly streamId?: string;
+  /** An offset that the server had reached in that stream. Files lack Pub/Sub messages, so they can show a lower one. */
+  readonly seenOffset?: number;
   /** The offset after which the data has no writes, or only those that a failover may lose. Undefined if it is unknown. */
   readonly neededOffset?: number;
   /** Whether the server has been seen as a replica, with no more data than a later term began with. */
@@ -41,7 +43,7 @@ export function inheritOrigin({ term, position }: HeldData, epoch: number, promi
 
 /** Whether the master of `next` has all of the data, except for unconfirmed writes that a failover may lose. */
 export function isInherited(data: HeldData, next: Term): boolean {
-  const { term, position, streamId, neededOffset = Infinity, isSealed } = data;
+  const { term, position, streamId, seenOffset = 0, neededOffset = Infinity, isSealed } = data;
   const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
   if (term.master === undefined || isOtherLineage) return false;
   if (next.epoch === term.epoch) return isSameTerm(term, next);
@@ -54,7 +56,8 @@ export function isInherited(data: HeldData, next: Term): boolean {
   const isUnbroken = isFinal && own.epoch === term.epoch && term.epoch < next.epoch && next.origin === originOf(term);
   if (!ancestor || (isUnbroken && own.offset === undefined)) return isUnbroken;
   if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
-  return reaches(ancestor, own);
+  const wasAhead = !position.wasMaster && ancestor.isLive && !ancestor.isWhole && seenOffset > Number(ancestor.offset);
+  return (isUnbroken || !wasAhead) && reaches(ancestor, own);
 }
 
 /** Returns the offset at which the history of `term` has left a replication stream, or Infinity if it is not known to. */

@@ -145,7 +145,8 @@ export function isCovered(
   // A replica's last writes all count, but the marks that follow them do not.
   const needed = position.wasMaster || end.isIdle ? settled : undefined;
   const neededOffset = position.wasMaster && mayLoseWrites ? 0 : needed;
-  return isInherited({ term, position, streamId: stream?.id, neededOffset, isSealed: note.isSealed }, next);
+  const { id: streamId, offset: seenOffset } = stream ?? {};
+  return isInherited({ term, position, streamId, seenOffset, neededOffset, isSealed: note.isSealed }, next);
 }
 
 /** Returns `term` with the ancestry that its master has recorded, or undefined if that master has not reported yet. */

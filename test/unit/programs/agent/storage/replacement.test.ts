@@ -70,6 +70,18 @@ it.each([
   }
 });
 
+it.each<[string, number, boolean, Partial<Term>, boolean]>([
+  ['no further than the new master', 5000, false, {}, true],
+  ['ahead of the new master, with writes after its last mark', 5001, false, {}, false],
+  ['ahead of the new master, without such writes', 5001, true, {}, true],
+  ['ahead of the new master after a switchover', 5001, false, { origin: '3/0' }, true],
+])('labels a copy that lacks Pub/Sub messages, if its replica was seen %s', (_, offset, isIdle, term, expected) => {
+  const observed = { ...new Scene({ me: 's1', strict: false }).observed(), epochRecord: recordOf(4, 2) };
+  const note = { ...OLD, stream: { epoch: 3, id: 'old', offset } };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
+  expect(isCovered(observed, { ...replacedAt(5000), ...term }, SYNCED, note, end)).toBe(expected);
+});
+
 it.each([
   ['continues', 'new', 20, true],
   ['is behind', 'new', 21, false],
