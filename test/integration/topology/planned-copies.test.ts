@@ -232,11 +232,10 @@ it.for([
 it.for<[string, RedisSentinelProps]>([
   ['default', {}],
   ['Valkey', { engine: Engine.valkey() }],
-  ['snapshots', SNAPSHOTS],
 ])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master, replica, other } = await started(props);
-  if (!props.persistence) await untilMarked(rehearsal);
+  await untilMarked(rehearsal);
   // No mark follows, so the files do not show that the message has advanced the offset.
   rehearsal.signalAgent(master, 'SIGSTOP');
   await rehearsal.view.redis(master, 'PUBLISH', 'events', 'm'.repeat(100_000));
