@@ -117,6 +117,8 @@ test('a topology with ACL users is opened and fenced for those users', { tags: '
   expect(await write()).toBe('OK');
   await migration.until('moved');
   await migration.cutOver('source');
+  // The demotion closes the clients' connections, so the first attempt may get no reply. Neither may succeed.
+  await expect(write()).rejects.toThrow();
   await expect(write()).rejects.toThrow(/NOPERM|READONLY/);
   expect(await source.ask('GET', 'shop:key')).toBe('value');
   await migration.until('following');
