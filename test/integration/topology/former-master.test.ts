@@ -7,6 +7,7 @@ import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
 import { untilLogged } from './support/agent.js';
 import { crashAll, startAgentFirst } from './support/all-stopped.js';
+import { untilDownAfterLowered } from './support/down-after.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
 
@@ -28,6 +29,7 @@ describe('a former master is not elected', { tags: 'long' }, () => {
   ])('while the pod with the only current volume starts, which %s', async (_, hasAgent) => {
     const { rehearsal, master: former } = await healthyRehearsal();
     if (!hasAgent) {
+      await untilDownAfterLowered(rehearsal);
       await rehearsal.container('cache-2', 'agent').kill();
       // The Sentinels prefer the replica with the lower number.
       await rehearsal.view.redis('cache-2', 'CONFIG', 'SET', 'replica-priority', '1000');

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
+import { untilDownAfterLowered } from './support/down-after.js';
 import { epochOf } from './support/master-terms.js';
 import { misdirectSentinel } from './support/misdirect.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -112,6 +113,7 @@ it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAO
   let master = first;
   for (let round = 0; round < 5 && announced().length === 0; round++) {
     const others = rehearsal.servers.filter((pod) => pod !== master);
+    await untilDownAfterLowered(rehearsal);
     for (const pod of others) rehearsal.signalAgent(pod, 'SIGSTOP');
     await rehearsal.crashPod(master);
     const heir = await rehearsal.masterOtherThan(master);

@@ -8,6 +8,7 @@ import { type SentinelPeer, sentinelPeers } from '../../../src/redis/sentinel.js
 import { hasEngine } from '../../support/agent/engine.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { timesLogged } from './support/agent.js';
+import { untilDownAfterLowered } from './support/down-after.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** How long stale votes may take to be cleared, in milliseconds. The fault suite allows as much for a whole recovery. */
@@ -40,6 +41,7 @@ async function expectVotesCleared(props: RedisSentinelProps): Promise<void> {
   const survivors = rehearsal.sentinels.filter((pod) => pod !== master);
   const connectedPeers = (await peersOf(rehearsal, survivors)).map((peer) => ({ ...peer, flags: ['sentinel'] }));
 
+  await untilDownAfterLowered(rehearsal);
   // Running agents could replace the master before any Sentinel has voted.
   for (const pod of survivors) rehearsal.signalAgent(pod, 'SIGSTOP');
   rehearsal.freeze(master);

@@ -8,6 +8,7 @@ import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { isList } from '../../../../src/redis/outcome.js';
 import { fieldsOf } from '../../../../src/redis/sentinel.js';
 import { untilLogged } from './agent.js';
+import { untilDownAfterLowered } from './down-after.js';
 import { acknowledged, epochOf, masterTerms } from './master-terms.js';
 import { roll } from './passwords.js';
 import { admitting, loginOf, SECRET, SHOP, sendAs, startWithUsers, TOPOLOGY } from './users.js';
@@ -67,6 +68,7 @@ export function permissions(engine: Engine, skip = false): void {
   it.skipIf(skip)("without agents, the `sentinel` user's permissions suffice for a failover", async () => {
     const { rehearsal, master } = await startWithUsers({ engine });
     await forget(rehearsal);
+    await untilDownAfterLowered(rehearsal);
     for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGSTOP');
     rehearsal.killServer(master, 'SIGSTOP');
     await rehearsal.masterOtherThan(master);
