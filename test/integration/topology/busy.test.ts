@@ -6,7 +6,6 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Outcome } from '../../../src/redis/outcome.js';
 import { restarts, timesLogged } from './support/agent.js';
-import { untilDownAfterLowered } from './support/down-after.js';
 import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
@@ -25,7 +24,12 @@ function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number)
 it('neither kills nor fails over a strict master that runs a long script', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const epoch = await epochOf(rehearsal, master);
-  await untilDownAfterLowered(rehearsal);
+  const watchful = async () => {
+    const views = await Promise.all(rehearsal.pods.map((pod) => rehearsal.view.sentinelView(pod)));
+    return views.every(({ view }) => view?.downAfterMs === 3000);
+  };
+  // A Sentinel starts with a longer down-after.
+  await rehearsal.until(watchful, 'a Sentinel stays patient after its start');
   // The script runs for longer than down-after, and Sentinel does not accept BUSY as a valid reply.
   expect(await run(rehearsal, master, WRITES, 6)).toEqual({ kind: 'reply', reply: 'done' });
   expect(timesLogged(rehearsal, master, 'busy downAfterMs=')).toBe(1);
