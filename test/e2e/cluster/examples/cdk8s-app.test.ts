@@ -5,7 +5,7 @@ import { documentedMain, newApp } from '../../../repository/docs/support/apps.js
 import { ARCHIVE, example, PACK, PACKAGE } from '../../../repository/docs/support/examples.js';
 import { blocksOf, read } from '../../../repository/docs/support/pages.js';
 import { CLONE } from '../../../support/clone.js';
-import { CONFIRMED } from '../../../support/shell.js';
+import { answering, CONFIRMED } from '../../../support/shell.js';
 import { workspace } from './support.js';
 
 it('a fresh clone is deployed with `cdk8s synth`, and passes its verification', async () => {
@@ -64,7 +64,8 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
   expect(await shell.must(example('docs/backups.md', 'npx cdk8s synth'))).not.toContain('created');
 
   edit('mebibytes(256)', 'mebibytes(320)');
-  await shell.must(example('docs/day-2.md', 'changes nothing if'), { ...CONFIRMED, failures: [1] });
+  const resized = await shell.must(example('docs/day-2.md', 'changes nothing if'), { ...answering(), failures: [1] });
+  expect(resized).toMatch(/nothing to do.*rolling update complete/s);
 
   await shell.must(
     example('docs/security.md', 'openssl req -x509') +
