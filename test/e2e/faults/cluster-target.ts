@@ -118,9 +118,9 @@ export class ClusterTarget {
     return nodeFault(verb, nodeOf(pod));
   }
 
-  /** Waits until another server is master, and the Sentinels agree. */
-  replaced(seconds?: number): Promise<void> {
-    return replaced(this.master, this.deployment, seconds);
+  /** Waits until a server other than `old` is master, and the Sentinels agree. */
+  replaced(seconds?: number, old = this.master): Promise<void> {
+    return replaced(old, this.deployment, seconds);
   }
 
   /** Cordons a pod's node and deletes the pod, which then cannot start until `readmit()`. */
@@ -187,14 +187,16 @@ export class ClusterTarget {
     });
   }
 
-  /** Waits until a container of one pod logs a match. */
-  async saidBy(pod: Pod, part: Part, what: RegExp, seconds: number, intervalMs: number): Promise<void> {
-    const { name } = pod.metadata;
+  /** Waits until a container logs a match in any pod, and returns that pod. */
+  firstToSay(part: Part, what: RegExp, seconds: number, intervalMs: number): Promise<Pod> {
+    const logOf = ({ metadata }: Pod) =>
+      this.kubectl(['logs', metadata.name, '-c', part, `--since-time=${this.since}`]);
     const poll = async () => {
-      const log = await this.kubectl(['logs', name, '-c', part, `--since-time=${this.since}`]);
-      return what.test(log) ? true : new Pending(log);
+      // A pod that is still starting has no log, and must not hide the others' logs.
+      const logs = await Promise.all(this.pods.map((pod) => logOf(pod).catch(String)));
+      return this.pods[logs.findIndex((log) => what.test(log))] ?? new Pending(logs.join('\n'));
     };
-    await until(`${name}, ${part}, saying ${what}`, seconds, poll, intervalMs);
+    return until(`any ${part} saying ${what}`, seconds, poll, intervalMs);
   }
 
   /**

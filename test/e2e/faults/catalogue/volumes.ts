@@ -48,7 +48,7 @@ const ELECTION_SECONDS = 60;
 export const VOLUMES: readonly CatalogueFault[] = [
   {
     name: 'last master lost as it loads after a stop of all',
-    does: 'Crashes all pods. While the last master reloads its data, cordons its node and force-deletes its pod.',
+    does: 'Crashes all pods. While the elected master reloads its data, cordons its node and force-deletes its pod.',
     needs: 'agents',
     // The large files would slow down the later faults on a shared topology.
     shape: {},
@@ -58,9 +58,10 @@ export const VOLUMES: readonly CatalogueFault[] = [
     },
     async inject(target) {
       await target.crash(...target.pods);
-      await target.saidBy(target.master, 'agent', /start-master/, 60, 100);
-      await target.banish(target.master);
-      await target.replaced(target.facts.abandonedAfter / 1000 + ELECTION_SECONDS);
+      // A majority in `durable` does not wait for the previous master, so a replica may win this election.
+      const elected = await target.firstToSay('agent', /start-master/, 60, 100);
+      await target.banish(elected);
+      await target.replaced(target.facts.abandonedAfter / 1000 + ELECTION_SECONDS, elected);
     },
     heal: (target) => target.readmit(),
   },
