@@ -86,7 +86,9 @@ describe('after the readiness check,', () => {
   test('an abort marks the remaining checks as unknown and leaves no keys', async () => {
     const stop = new AbortController();
     const { checks } = await verifyWith('set-get', () => stop.abort(new Error('ended')), stop.signal);
-    expect(checks.slice(4).map(({ verdict, found }) => [verdict, found])).toEqual(Array(10).fill(['unknown', 'ended']));
+    const remaining = checks.slice(4).map(({ verdict, found }) => `${verdict}: ${found}`);
+    expect(new Set(remaining)).toEqual(new Set(['unknown: ended']));
+    expect(checks.map(({ name }) => name)).toContain('write-safety');
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 });

@@ -41,8 +41,9 @@ test('a switchover works with two servers and three Sentinels', async () => {
 test('a switchover that the agent refuses is unhealthy, and leaves the master in place and writable', async () => {
   const { rehearsal, master } = await rehearsed({}, Drill.switchover(), { backoffMs: [60_000] });
   const verification = verdict(rehearsal);
-  // This check would find the missing agents, and prevent the drill. The switchover follows at least a second later.
-  await awaitLog(rehearsal, 'the other pods can replace the master');
+  // The checks would find the missing agents, and prevent the drill, so wait for the last one. The switchover follows
+  // at least a second later.
+  await awaitLog(rehearsal, 'pods can use their volume, runtime and engine');
   for (const pod of rehearsal.servers) if (pod !== master) rehearsal.signalAgent(pod, 'SIGKILL');
   const { code, output, figures } = await verification;
   expect(code, output).toBe(1);
