@@ -84,11 +84,12 @@ describe('after the readiness check,', () => {
   });
 
   test('an abort marks the remaining checks as unknown and leaves no keys', async () => {
+    const complete = await verifyWith('set-get', () => undefined);
+    const remaining = complete.checks.slice(4).map(({ name }) => ({ name, verdict: 'unknown', found: 'ended' }));
+    expect(remaining.length).toBeGreaterThanOrEqual(10);
     const stop = new AbortController();
     const { checks } = await verifyWith('set-get', () => stop.abort(new Error('ended')), stop.signal);
-    const remaining = checks.slice(4).map(({ verdict, found }) => `${verdict}: ${found}`);
-    expect(new Set(remaining)).toEqual(new Set(['unknown: ended']));
-    expect(checks.map(({ name }) => name)).toContain('write-safety');
+    expect(checks.slice(4)).toMatchObject(remaining);
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 });
