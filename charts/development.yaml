@@ -24,6 +24,6 @@ persistence:
   size: 1Gi
 
 # A Job that connects like an application and checks that the topology is healthy. To wait for it after `kubectl apply`:
-#   kubectl wait job --for=condition=complete --timeout=10m -l redis-sentinel.cdk8s.io/topology=development
+#   kubectl wait job --for=condition=complete --timeout=10m -l cdk8s-redis-sentinel/topology=development
 # That command times out on a Job that has failed, so delete such a Job before you apply again.
 verification: true

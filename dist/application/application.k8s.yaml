@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-config-1d16edc0
 data:
   launch.sh: |
@@ -280,7 +280,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-0
 spec:
   ports:
@@ -319,7 +319,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-1
 spec:
   ports:
@@ -358,7 +358,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-2
 spec:
   ports:
@@ -397,7 +397,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-headless
 spec:
   clusterIP: None
@@ -436,7 +436,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-sentinel
 spec:
   ports:
@@ -456,10 +456,10 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-application=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-application=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: application-auth
@@ -476,13 +476,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/application-agent-b17a1ce3
       ConfigMap/application-agent-8a651ad3
       ConfigMap/application-agent-80ed3ea6
       ConfigMap/application-config-1d16edc0
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/application
       Service/application-0
       Service/application-1
@@ -493,7 +493,7 @@ metadata:
       StatefulSet.apps/application
       PodDisruptionBudget.policy/application
       NetworkPolicy.networking.k8s.io/application
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -550,7 +550,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-application": "true"
+            "cdk8s-redis-sentinel/client-application": "true"
           },
           "password": {
             "name": "application-auth",
@@ -569,7 +569,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application
 spec:
   minReadySeconds: 15
@@ -588,14 +588,14 @@ spec:
         app.kubernetes.io/instance: application
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: application
+        cdk8s-redis-sentinel/topology: application
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -898,7 +898,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application
 spec:
   maxUnavailable: 1
@@ -916,7 +916,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application
 spec:
   egress:
@@ -963,7 +963,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-application: "true"
+              cdk8s-redis-sentinel/client-application: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -995,7 +995,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-application: "true"
+              cdk8s-redis-sentinel/client-application: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1046,8 +1046,8 @@ spec:
   template:
     metadata:
       labels:
+        cdk8s-redis-sentinel/client-application: "true"
         cdk8s.io/metadata.addr: application-app-c86dfff8
-        redis-sentinel.cdk8s.io/client-application: "true"
     spec:
       automountServiceAccountToken: false
       containers:

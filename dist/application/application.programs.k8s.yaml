@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -1102,7 +1102,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -2169,7 +2169,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: application
+    cdk8s-redis-sentinel/topology: application
   name: application-agent-80ed3ea6
 data:
   agent.cjs.part3: |

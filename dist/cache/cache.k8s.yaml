@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-config-6585436f
 data:
   launch.sh: |
@@ -277,7 +277,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-auth
 automountServiceAccountToken: false
 ---
@@ -289,7 +289,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-auth
 rules:
   - apiGroups:
@@ -307,7 +307,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-auth
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -327,8 +327,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-ec9d0915
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-auth-09a467c1
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -344,7 +344,7 @@ spec:
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: cache
+        cdk8s-redis-sentinel/topology: cache
     spec:
       automountServiceAccountToken: true
       containers:
@@ -365,7 +365,7 @@ spec:
             - name: ACCOUNT_DIR
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
-              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"cache","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","redis-sentinel.cdk8s.io/topology":"cache"}'
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"cache","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"cache"}'
           image: docker.io/library/node:24.24.0-slim
           name: create-secret
           resources:
@@ -411,7 +411,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-0
 spec:
   ports:
@@ -450,7 +450,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-1
 spec:
   ports:
@@ -489,7 +489,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-2
 spec:
   ports:
@@ -528,7 +528,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-headless
 spec:
   clusterIP: None
@@ -567,7 +567,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-sentinel
 spec:
   ports:
@@ -587,10 +587,10 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-cache=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-cache=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: cache-auth
@@ -607,7 +607,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/cache-agent-b17a1ce3
       ConfigMap/cache-agent-8a651ad3
       ConfigMap/cache-agent-80ed3ea6
@@ -615,10 +615,10 @@ metadata:
       ConfigMap/cache-config-6585436f
       ConfigMap/cache-verify-65a0d37d
       ConfigMap/cache-verify-efe8a775
-      Job.batch/cache-auth-ec9d0915
-      Job.batch/cache-verify-ed9b0d58
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/cache-auth-09a467c1
+      Job.batch/cache-verify-701012da
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
       Role.rbac.authorization.k8s.io/cache-auth
@@ -634,7 +634,7 @@ metadata:
       NetworkPolicy.networking.k8s.io/cache
       NetworkPolicy.networking.k8s.io/cache-auth
       NetworkPolicy.networking.k8s.io/cache-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -686,7 +686,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-cache": "true"
+            "cdk8s-redis-sentinel/client-cache": "true"
           },
           "password": {
             "name": "cache-auth",
@@ -705,7 +705,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache
 spec:
   minReadySeconds: 15
@@ -726,14 +726,14 @@ spec:
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: cache
+        cdk8s-redis-sentinel/topology: cache
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -1026,7 +1026,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache
 spec:
   maxUnavailable: 1
@@ -1044,7 +1044,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache
 spec:
   egress:
@@ -1091,7 +1091,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-cache: "true"
+              cdk8s-redis-sentinel/client-cache: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1123,7 +1123,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-cache: "true"
+              cdk8s-redis-sentinel/client-cache: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1162,7 +1162,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-auth
 spec:
   egress:
@@ -1187,7 +1187,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
+    cdk8s-redis-sentinel/topology: cache
   name: cache-verify
 spec:
   egress:
@@ -1253,8 +1253,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-ed9b0d58
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-verify-701012da
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,14 +1267,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: cache-3672a253
+        cdk8s-redis-sentinel/verifies: cache-f38ffea5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-cache: "true"
-        redis-sentinel.cdk8s.io/topology: cache
+        cdk8s-redis-sentinel/client-cache: "true"
+        cdk8s-redis-sentinel/topology: cache
     spec:
       automountServiceAccountToken: false
       containers:

@@ -5,8 +5,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company
 automountServiceAccountToken: false
 ---
@@ -23,8 +23,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-config-1d16edc0
 data:
   launch.sh: |
@@ -282,8 +282,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-auth
 automountServiceAccountToken: false
 ---
@@ -295,8 +295,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-auth
 rules:
   - apiGroups:
@@ -314,8 +314,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-auth
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -335,9 +335,9 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
-  name: company-auth-5bd47513
+  name: company-auth-fbfd2eb8
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -353,8 +353,8 @@ spec:
         app.kubernetes.io/instance: company
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: company
         example.com/team: shop
-        redis-sentinel.cdk8s.io/topology: company
     spec:
       automountServiceAccountToken: true
       containers:
@@ -375,7 +375,7 @@ spec:
             - name: ACCOUNT_DIR
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
-              value: '{"example.com/team":"shop","app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"company","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","redis-sentinel.cdk8s.io/topology":"company"}'
+              value: '{"example.com/team":"shop","app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"company","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"company"}'
           image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: create-secret
           resources:
@@ -425,8 +425,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-0
 spec:
   ports:
@@ -465,8 +465,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-1
 spec:
   ports:
@@ -505,8 +505,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-2
 spec:
   ports:
@@ -545,8 +545,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-headless
 spec:
   clusterIP: None
@@ -585,8 +585,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-sentinel
 spec:
   ports:
@@ -606,11 +606,11 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-company=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-company=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: company-auth
@@ -627,7 +627,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/company-agent-b17a1ce3
       ConfigMap/company-agent-8a651ad3
       ConfigMap/company-agent-80ed3ea6
@@ -635,10 +635,10 @@ metadata:
       ConfigMap/company-config-1d16edc0
       ConfigMap/company-verify-65a0d37d
       ConfigMap/company-verify-efe8a775
-      Job.batch/company-auth-5bd47513
-      Job.batch/company-verify-7356b94e
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/company-auth-fbfd2eb8
+      Job.batch/company-verify-70c3fc7f
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/company
       ServiceAccount/company-auth
       Role.rbac.authorization.k8s.io/company-auth
@@ -654,7 +654,7 @@ metadata:
       NetworkPolicy.networking.k8s.io/company
       NetworkPolicy.networking.k8s.io/company-auth
       NetworkPolicy.networking.k8s.io/company-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -713,7 +713,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-company": "true"
+            "cdk8s-redis-sentinel/client-company": "true"
           },
           "password": {
             "name": "company-auth",
@@ -732,8 +732,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company
 spec:
   minReadySeconds: 15
@@ -752,15 +752,15 @@ spec:
         app.kubernetes.io/instance: company
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: company
         example.com/team: shop
-        redis-sentinel.cdk8s.io/topology: company
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -1086,8 +1086,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company
 spec:
   maxUnavailable: 1
@@ -1105,8 +1105,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company
 spec:
   egress:
@@ -1153,7 +1153,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-company: "true"
+              cdk8s-redis-sentinel/client-company: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1185,7 +1185,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-company: "true"
+              cdk8s-redis-sentinel/client-company: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1224,8 +1224,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-auth
 spec:
   egress:
@@ -1250,8 +1250,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-verify
 spec:
   egress:
@@ -1317,9 +1317,9 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
-  name: company-verify-7356b94e
+  name: company-verify-70c3fc7f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,15 +1332,15 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: company-3d1296b2
+        cdk8s-redis-sentinel/verifies: company-fa41b88d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/client-company: "true"
+        cdk8s-redis-sentinel/topology: company
         example.com/team: shop
-        redis-sentinel.cdk8s.io/client-company: "true"
-        redis-sentinel.cdk8s.io/topology: company
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1441,7 +1441,7 @@ spec:
     metadata:
       labels:
         app: company-client
-        redis-sentinel.cdk8s.io/client-company: "true"
+        cdk8s-redis-sentinel/client-company: "true"
     spec:
       automountServiceAccountToken: false
       containers:

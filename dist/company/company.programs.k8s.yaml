@@ -11,8 +11,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -1103,8 +1103,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -2171,8 +2171,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-agent-80ed3ea6
 data:
   agent.cjs.part3: |
@@ -2401,8 +2401,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-auth-47b68310
 data:
   create-secret.cjs: |
@@ -2448,8 +2448,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-verify-65a0d37d
 data:
   verify.cjs: |
@@ -3559,8 +3559,8 @@ metadata:
     app.kubernetes.io/instance: company
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-    redis-sentinel.cdk8s.io/topology: company
   name: company-verify-efe8a775
 data:
   verify.cjs.part2: |

@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-config-d37df903
 data:
   launch.sh: |
@@ -285,7 +285,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-auth
 stringData:
   password: development
@@ -299,7 +299,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-0
 spec:
   ports:
@@ -338,7 +338,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-1
 spec:
   ports:
@@ -377,7 +377,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-2
 spec:
   ports:
@@ -416,7 +416,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-headless
 spec:
   clusterIP: None
@@ -455,7 +455,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-sentinel
 spec:
   ports:
@@ -475,10 +475,10 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-development=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-development=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: development-auth
@@ -495,16 +495,16 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/development-agent-b17a1ce3
       ConfigMap/development-agent-8a651ad3
       ConfigMap/development-agent-80ed3ea6
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-65a0d37d
       ConfigMap/development-verify-efe8a775
-      Job.batch/development-verify-d5657789
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/development-verify-853a4e5d
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/development
       Secret/development-auth
       Service/development-0
@@ -517,7 +517,7 @@ metadata:
       PodDisruptionBudget.policy/development
       NetworkPolicy.networking.k8s.io/development
       NetworkPolicy.networking.k8s.io/development-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -574,7 +574,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-development": "true"
+            "cdk8s-redis-sentinel/client-development": "true"
           },
           "password": {
             "name": "development-auth",
@@ -593,7 +593,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development
 spec:
   minReadySeconds: 15
@@ -612,8 +612,8 @@ spec:
         app.kubernetes.io/instance: development
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/spread: preferred
-        redis-sentinel.cdk8s.io/topology: development
+        cdk8s-redis-sentinel/spread: preferred
+        cdk8s-redis-sentinel/topology: development
     spec:
       affinity:
         podAntiAffinity:
@@ -922,7 +922,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development
 spec:
   maxUnavailable: 1
@@ -940,7 +940,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development
 spec:
   egress:
@@ -987,7 +987,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-development: "true"
+              cdk8s-redis-sentinel/client-development: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1019,7 +1019,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-development: "true"
+              cdk8s-redis-sentinel/client-development: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1058,7 +1058,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
+    cdk8s-redis-sentinel/topology: development
   name: development-verify
 spec:
   egress:
@@ -1124,8 +1124,8 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-d5657789
+    cdk8s-redis-sentinel/topology: development
+  name: development-verify-853a4e5d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1138,14 +1138,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: development-f5f1b060
+        cdk8s-redis-sentinel/verifies: development-9592f3b3
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-development: "true"
-        redis-sentinel.cdk8s.io/topology: development
+        cdk8s-redis-sentinel/client-development: "true"
+        cdk8s-redis-sentinel/topology: development
     spec:
       automountServiceAccountToken: false
       containers:

@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-config-878df8aa
 data:
   launch.sh: |
@@ -278,7 +278,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-0
 spec:
   ports:
@@ -325,7 +325,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-1
 spec:
   ports:
@@ -372,7 +372,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-2
 spec:
   ports:
@@ -419,7 +419,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-headless
 spec:
   clusterIP: None
@@ -466,7 +466,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-sentinel
 spec:
   ports:
@@ -486,10 +486,10 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-observed=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-observed=true
   REDIS_MASTER_ADDRESS: observed-master:6379
   REDIS_MASTER_HOST: observed-master
   REDIS_MASTER_NAME: mymaster
@@ -514,7 +514,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-master
 spec:
   ports:
@@ -535,7 +535,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-read
 spec:
   ports:
@@ -552,7 +552,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/observed-agent-b17a1ce3
       ConfigMap/observed-agent-8a651ad3
       ConfigMap/observed-agent-80ed3ea6
@@ -560,9 +560,9 @@ metadata:
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-65a0d37d
       ConfigMap/observed-verify-efe8a775
-      Job.batch/observed-verify-b34a7c78
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/observed-verify-7a8cb6e5
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed
       Service/observed-0
       Service/observed-1
@@ -583,7 +583,7 @@ metadata:
       PrometheusRule.monitoring.coreos.com/observed-alerts
       ConfigMap/observed-dashboard
       NetworkPolicy.networking.k8s.io/observed-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -643,7 +643,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-observed": "true"
+            "cdk8s-redis-sentinel/client-observed": "true"
           },
           "password": {
             "name": "observed-auth",
@@ -662,7 +662,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed
 spec:
   minReadySeconds: 15
@@ -681,14 +681,14 @@ spec:
         app.kubernetes.io/instance: observed
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: observed
+        cdk8s-redis-sentinel/topology: observed
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -1031,7 +1031,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed
 spec:
   maxUnavailable: 1
@@ -1056,7 +1056,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-proxy-892dc8e5
 data:
   drain.sh: |
@@ -1292,7 +1292,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-proxy
 spec:
   minReadySeconds: 5
@@ -1314,7 +1314,7 @@ spec:
         app.kubernetes.io/instance: observed
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: observed
+        cdk8s-redis-sentinel/topology: observed
     spec:
       affinity:
         podAntiAffinity:
@@ -1453,7 +1453,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-proxy
 spec:
   maxUnavailable: 1
@@ -1471,7 +1471,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed
 spec:
   egress:
@@ -1542,7 +1542,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
         - namespaceSelector:
             matchExpressions:
               - key: kubernetes.io/metadata.name
@@ -1551,7 +1551,7 @@ spec:
                   - shop
           podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1570,7 +1570,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
         - namespaceSelector:
             matchExpressions:
               - key: kubernetes.io/metadata.name
@@ -1579,7 +1579,7 @@ spec:
                   - shop
           podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
       ports:
         - port: 26379
           protocol: TCP
@@ -1640,7 +1640,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
         - namespaceSelector:
             matchExpressions:
               - key: kubernetes.io/metadata.name
@@ -1649,7 +1649,7 @@ spec:
                   - shop
           podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1684,7 +1684,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-proxy
 spec:
   egress:
@@ -1729,7 +1729,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
         - namespaceSelector:
             matchExpressions:
               - key: kubernetes.io/metadata.name
@@ -1738,7 +1738,7 @@ spec:
                   - shop
           podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-observed: "true"
+              cdk8s-redis-sentinel/client-observed: "true"
       ports:
         - port: 8402
           protocol: TCP
@@ -1775,7 +1775,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-metrics
 spec:
   podMetricsEndpoints:
@@ -1826,7 +1826,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-proxy-metrics
 spec:
   podMetricsEndpoints:
@@ -1853,7 +1853,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-alerts
 spec:
   groups:
@@ -1895,7 +1895,7 @@ spec:
               An unplanned failover happened in the last 15 minutes. Find its cause:
 
               ```sh
-              kubectl logs -l 'redis-sentinel.cdk8s.io/topology=observed,app.kubernetes.io/component in (server,sentinel)' -c agent --prefix --tail=-1 | grep -E 'failover-completed|promotion-announced|server-killed'
+              kubectl logs -l 'cdk8s-redis-sentinel/topology=observed,app.kubernetes.io/component in (server,sentinel)' -c agent --prefix --tail=-1 | grep -E 'failover-completed|promotion-announced|server-killed'
               kubectl describe pod observed-0
               ```
 
@@ -2433,7 +2433,7 @@ spec:
             description: Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts waits until a majority is back.
             runbook: |-
               A majority of the Sentinels is unreachable. The master still serves clients, but failover is impossible, and restarted
-              servers cannot rejoin. Find the missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and
+              servers cannot rejoin. Find the missing pods with `kubectl get pods -l cdk8s-redis-sentinel/topology=observed`, and
               repair them.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} reachable Sentinels, and needs 2 of 3
           expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -2501,7 +2501,7 @@ spec:
             runbook: |-
               Prometheus scrapes fewer agents than there are pods, so alerts for the missing pods cannot fire.
 
-              1. Look for pending or restarting pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`.
+              1. Look for pending or restarting pods with `kubectl get pods -l cdk8s-redis-sentinel/topology=observed`.
               2. Check Prometheus' targets page. `network.metrics` must allow Prometheus' namespace, and
                  `metrics.monitor.labels` must match its `podMonitorSelector` or `serviceMonitorSelector`.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} is only partly monitored: fewer than 3 agents report"
@@ -2545,8 +2545,8 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
     grafana_dashboard: "1"
-    redis-sentinel.cdk8s.io/topology: observed
   name: observed-dashboard
 data:
   observed-dashboard.json: |
@@ -4639,7 +4639,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-verify
 spec:
   egress:
@@ -4718,8 +4718,8 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-b34a7c78
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-verify-7a8cb6e5
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4732,14 +4732,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: observed-7a396ef3 observed-proxy-7fe52441
+        cdk8s-redis-sentinel/verifies: observed-9d680742 observed-proxy-6ee2bc10
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-observed: "true"
-        redis-sentinel.cdk8s.io/topology: observed
+        cdk8s-redis-sentinel/client-observed: "true"
+        cdk8s-redis-sentinel/topology: observed
     spec:
       automountServiceAccountToken: false
       containers:

@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -1102,7 +1102,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -2169,7 +2169,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-agent-80ed3ea6
 data:
   agent.cjs.part3: |
@@ -2398,7 +2398,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-verify-65a0d37d
 data:
   verify.cjs: |
@@ -3508,7 +3508,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: observed
+    cdk8s-redis-sentinel/topology: observed
   name: observed-verify-efe8a775
 data:
   verify.cjs.part2: |

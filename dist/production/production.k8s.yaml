@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-config-ebe9f1d9
 data:
   launch.sh: |
@@ -280,7 +280,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-0
 spec:
   ports:
@@ -327,7 +327,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-1
 spec:
   ports:
@@ -374,7 +374,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-2
 spec:
   ports:
@@ -421,7 +421,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-headless
 spec:
   clusterIP: None
@@ -468,7 +468,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-sentinel
 spec:
   ports:
@@ -488,10 +488,10 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-production=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-production=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: production-auth
@@ -508,16 +508,16 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/production-agent-b17a1ce3
       ConfigMap/production-agent-8a651ad3
       ConfigMap/production-agent-80ed3ea6
       ConfigMap/production-config-ebe9f1d9
       ConfigMap/production-verify-65a0d37d
       ConfigMap/production-verify-efe8a775
-      Job.batch/production-verify-b58af89d
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/production-verify-1ae8c0ec
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/production
       Service/production-0
       Service/production-1
@@ -529,7 +529,7 @@ metadata:
       PodDisruptionBudget.policy/production
       NetworkPolicy.networking.k8s.io/production
       NetworkPolicy.networking.k8s.io/production-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -587,7 +587,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-production": "true"
+            "cdk8s-redis-sentinel/client-production": "true"
           },
           "password": {
             "name": "production-auth",
@@ -606,7 +606,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production
 spec:
   minReadySeconds: 15
@@ -625,14 +625,14 @@ spec:
         app.kubernetes.io/instance: production
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: production
+        cdk8s-redis-sentinel/topology: production
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -935,7 +935,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production
 spec:
   maxUnavailable: 1
@@ -953,7 +953,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production
 spec:
   egress:
@@ -1004,7 +1004,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-production: "true"
+              cdk8s-redis-sentinel/client-production: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1054,7 +1054,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-production: "true"
+              cdk8s-redis-sentinel/client-production: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1079,7 +1079,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
+    cdk8s-redis-sentinel/topology: production
   name: production-verify
 spec:
   egress:
@@ -1147,8 +1147,8 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-b58af89d
+    cdk8s-redis-sentinel/topology: production
+  name: production-verify-1ae8c0ec
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1161,14 +1161,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: production-f73d4a12
+        cdk8s-redis-sentinel/verifies: production-c154c10f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-production: "true"
-        redis-sentinel.cdk8s.io/topology: production
+        cdk8s-redis-sentinel/client-production: "true"
+        cdk8s-redis-sentinel/topology: production
     spec:
       automountServiceAccountToken: false
       containers:

@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-config-d37df903
 data:
   launch.sh: |
@@ -280,7 +280,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-auth
 automountServiceAccountToken: false
 ---
@@ -292,7 +292,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-auth
 rules:
   - apiGroups:
@@ -310,7 +310,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-auth
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -330,8 +330,8 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-auth-8609ecba
+    cdk8s-redis-sentinel/topology: quickstart
+  name: quickstart-auth-29b60200
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -347,7 +347,7 @@ spec:
         app.kubernetes.io/instance: quickstart
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: quickstart
+        cdk8s-redis-sentinel/topology: quickstart
     spec:
       automountServiceAccountToken: true
       containers:
@@ -368,7 +368,7 @@ spec:
             - name: ACCOUNT_DIR
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
-              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"quickstart","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","redis-sentinel.cdk8s.io/topology":"quickstart"}'
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"quickstart","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"quickstart"}'
           image: docker.io/library/node:24.24.0-slim
           name: create-secret
           resources:
@@ -414,7 +414,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-0
 spec:
   ports:
@@ -453,7 +453,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-1
 spec:
   ports:
@@ -492,7 +492,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-2
 spec:
   ports:
@@ -531,7 +531,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-headless
 spec:
   clusterIP: None
@@ -570,7 +570,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-sentinel
 spec:
   ports:
@@ -590,10 +590,10 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-quickstart=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-quickstart=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: quickstart-auth
@@ -610,7 +610,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/quickstart-agent-b17a1ce3
       ConfigMap/quickstart-agent-8a651ad3
       ConfigMap/quickstart-agent-80ed3ea6
@@ -618,10 +618,10 @@ metadata:
       ConfigMap/quickstart-config-d37df903
       ConfigMap/quickstart-verify-65a0d37d
       ConfigMap/quickstart-verify-efe8a775
-      Job.batch/quickstart-auth-8609ecba
-      Job.batch/quickstart-verify-d9e0f585
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/quickstart-auth-29b60200
+      Job.batch/quickstart-verify-eb69712d
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart
       ServiceAccount/quickstart-auth
       Role.rbac.authorization.k8s.io/quickstart-auth
@@ -637,7 +637,7 @@ metadata:
       NetworkPolicy.networking.k8s.io/quickstart
       NetworkPolicy.networking.k8s.io/quickstart-auth
       NetworkPolicy.networking.k8s.io/quickstart-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -694,7 +694,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-quickstart": "true"
+            "cdk8s-redis-sentinel/client-quickstart": "true"
           },
           "password": {
             "name": "quickstart-auth",
@@ -713,7 +713,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart
 spec:
   minReadySeconds: 15
@@ -732,8 +732,8 @@ spec:
         app.kubernetes.io/instance: quickstart
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/spread: preferred
-        redis-sentinel.cdk8s.io/topology: quickstart
+        cdk8s-redis-sentinel/spread: preferred
+        cdk8s-redis-sentinel/topology: quickstart
     spec:
       affinity:
         podAntiAffinity:
@@ -1042,7 +1042,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart
 spec:
   maxUnavailable: 1
@@ -1060,7 +1060,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart
 spec:
   egress:
@@ -1107,7 +1107,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-quickstart: "true"
+              cdk8s-redis-sentinel/client-quickstart: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1139,7 +1139,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-quickstart: "true"
+              cdk8s-redis-sentinel/client-quickstart: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1178,7 +1178,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-auth
 spec:
   egress:
@@ -1203,7 +1203,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-verify
 spec:
   egress:
@@ -1269,8 +1269,8 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
-  name: quickstart-verify-d9e0f585
+    cdk8s-redis-sentinel/topology: quickstart
+  name: quickstart-verify-eb69712d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1283,14 +1283,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: quickstart-be98d166
+        cdk8s-redis-sentinel/verifies: quickstart-5d3bd0f7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-quickstart: "true"
-        redis-sentinel.cdk8s.io/topology: quickstart
+        cdk8s-redis-sentinel/client-quickstart: "true"
+        cdk8s-redis-sentinel/topology: quickstart
     spec:
       automountServiceAccountToken: false
       containers:

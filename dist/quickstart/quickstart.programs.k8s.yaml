@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -1102,7 +1102,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -2169,7 +2169,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-agent-80ed3ea6
 data:
   agent.cjs.part3: |
@@ -2398,7 +2398,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-auth-47b68310
 data:
   create-secret.cjs: |
@@ -2444,7 +2444,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-verify-65a0d37d
 data:
   verify.cjs: |
@@ -3554,7 +3554,7 @@ metadata:
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: quickstart
+    cdk8s-redis-sentinel/topology: quickstart
   name: quickstart-verify-efe8a775
 data:
   verify.cjs.part2: |

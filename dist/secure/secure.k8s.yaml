@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-config-0b899548
 data:
   launch.sh: |
@@ -313,7 +313,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-0
 spec:
   ports:
@@ -360,7 +360,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-1
 spec:
   ports:
@@ -407,7 +407,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-2
 spec:
   ports:
@@ -454,7 +454,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-headless
 spec:
   clusterIP: None
@@ -501,7 +501,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-sentinel
 spec:
   ports:
@@ -521,12 +521,12 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-client
 data:
   REDIS_CA_SECRET_KEY: ca.crt
   REDIS_CA_SECRET_NAME: secure-tls
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-secure=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-secure=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: shop
   REDIS_PASSWORD_SECRET_NAME: secure-auth
@@ -545,16 +545,16 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/secure-agent-b17a1ce3
       ConfigMap/secure-agent-8a651ad3
       ConfigMap/secure-agent-80ed3ea6
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-65a0d37d
       ConfigMap/secure-verify-efe8a775
-      Job.batch/secure-verify-f34397b1
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+      Job.batch/secure-verify-16831916
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure
       Service/secure-0
       Service/secure-1
@@ -566,7 +566,7 @@ metadata:
       PodDisruptionBudget.policy/secure
       NetworkPolicy.networking.k8s.io/secure
       NetworkPolicy.networking.k8s.io/secure-verify
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -624,7 +624,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-secure": "true"
+            "cdk8s-redis-sentinel/client-secure": "true"
           },
           "users": [
             {
@@ -651,7 +651,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure
 spec:
   minReadySeconds: 15
@@ -670,14 +670,14 @@ spec:
         app.kubernetes.io/instance: secure
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: secure
+        cdk8s-redis-sentinel/topology: secure
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -1089,7 +1089,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure
 spec:
   maxUnavailable: 1
@@ -1107,7 +1107,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure
 spec:
   egress:
@@ -1158,7 +1158,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-secure: "true"
+              cdk8s-redis-sentinel/client-secure: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1208,7 +1208,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-secure: "true"
+              cdk8s-redis-sentinel/client-secure: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1233,7 +1233,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
+    cdk8s-redis-sentinel/topology: secure
   name: secure-verify
 spec:
   egress:
@@ -1301,8 +1301,8 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-f34397b1
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-verify-16831916
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1315,14 +1315,14 @@ spec:
   template:
     metadata:
       annotations:
-        redis-sentinel.cdk8s.io/verifies: secure-85326dc3
+        cdk8s-redis-sentinel/verifies: secure-a672a5c6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/client-secure: "true"
-        redis-sentinel.cdk8s.io/topology: secure
+        cdk8s-redis-sentinel/client-secure: "true"
+        cdk8s-redis-sentinel/topology: secure
     spec:
       automountServiceAccountToken: false
       containers:

@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a
 automountServiceAccountToken: false
 ---
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-config-91ca376a
 data:
   launch.sh: |
@@ -278,7 +278,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-0
 spec:
   ports:
@@ -317,7 +317,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-1
 spec:
   ports:
@@ -356,7 +356,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-2
 spec:
   ports:
@@ -395,7 +395,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-headless
 spec:
   clusterIP: None
@@ -434,7 +434,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-sentinel
 spec:
   ports:
@@ -454,10 +454,10 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-a=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-shard-a=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: shard-a-auth
@@ -474,13 +474,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/shard-a-agent-b17a1ce3
       ConfigMap/shard-a-agent-8a651ad3
       ConfigMap/shard-a-agent-80ed3ea6
       ConfigMap/shard-a-config-91ca376a
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-a
       Service/shard-a-0
       Service/shard-a-1
@@ -491,7 +491,7 @@ metadata:
       StatefulSet.apps/shard-a
       PodDisruptionBudget.policy/shard-a
       NetworkPolicy.networking.k8s.io/shard-a
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -543,7 +543,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-shard-a": "true"
+            "cdk8s-redis-sentinel/client-shard-a": "true"
           },
           "password": {
             "name": "shard-a-auth",
@@ -562,7 +562,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a
 spec:
   minReadySeconds: 15
@@ -583,14 +583,14 @@ spec:
         app.kubernetes.io/instance: shard-a
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: shard-a
+        cdk8s-redis-sentinel/topology: shard-a
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -883,7 +883,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a
 spec:
   maxUnavailable: 1
@@ -901,7 +901,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a
 spec:
   egress:
@@ -948,7 +948,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-a: "true"
+              cdk8s-redis-sentinel/client-shard-a: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -980,7 +980,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-a: "true"
+              cdk8s-redis-sentinel/client-shard-a: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -1019,7 +1019,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b
 automountServiceAccountToken: false
 ---
@@ -1036,7 +1036,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-config-91ca376a
 data:
   launch.sh: |
@@ -1292,7 +1292,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-0
 spec:
   ports:
@@ -1331,7 +1331,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-1
 spec:
   ports:
@@ -1370,7 +1370,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-2
 spec:
   ports:
@@ -1409,7 +1409,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-headless
 spec:
   clusterIP: None
@@ -1448,7 +1448,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-sentinel
 spec:
   ports:
@@ -1468,10 +1468,10 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-b=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-shard-b=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: shard-b-auth
@@ -1488,13 +1488,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/shard-b-agent-b17a1ce3
       ConfigMap/shard-b-agent-8a651ad3
       ConfigMap/shard-b-agent-80ed3ea6
       ConfigMap/shard-b-config-91ca376a
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-b
       Service/shard-b-0
       Service/shard-b-1
@@ -1505,7 +1505,7 @@ metadata:
       StatefulSet.apps/shard-b
       PodDisruptionBudget.policy/shard-b
       NetworkPolicy.networking.k8s.io/shard-b
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -1557,7 +1557,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-shard-b": "true"
+            "cdk8s-redis-sentinel/client-shard-b": "true"
           },
           "password": {
             "name": "shard-b-auth",
@@ -1576,7 +1576,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b
 spec:
   minReadySeconds: 15
@@ -1597,14 +1597,14 @@ spec:
         app.kubernetes.io/instance: shard-b
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: shard-b
+        cdk8s-redis-sentinel/topology: shard-b
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -1897,7 +1897,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b
 spec:
   maxUnavailable: 1
@@ -1915,7 +1915,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b
 spec:
   egress:
@@ -1962,7 +1962,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-b: "true"
+              cdk8s-redis-sentinel/client-shard-b: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -1994,7 +1994,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-b: "true"
+              cdk8s-redis-sentinel/client-shard-b: "true"
       ports:
         - port: 8380
           protocol: TCP
@@ -2033,7 +2033,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c
 automountServiceAccountToken: false
 ---
@@ -2050,7 +2050,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-config-91ca376a
 data:
   launch.sh: |
@@ -2306,7 +2306,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-0
 spec:
   ports:
@@ -2345,7 +2345,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-1
 spec:
   ports:
@@ -2384,7 +2384,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-2
 spec:
   ports:
@@ -2423,7 +2423,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-headless
 spec:
   clusterIP: None
@@ -2462,7 +2462,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-sentinel
 spec:
   ports:
@@ -2482,10 +2482,10 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-client
 data:
-  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-c=true
+  REDIS_CLIENT_LABEL: cdk8s-redis-sentinel/client-shard-c=true
   REDIS_MASTER_NAME: mymaster
   REDIS_PASSWORD_SECRET_KEY: password
   REDIS_PASSWORD_SECRET_NAME: shard-c-auth
@@ -2502,13 +2502,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    redis-sentinel.cdk8s.io/hashed-objects: |
+    cdk8s-redis-sentinel/hashed-objects: |
       ConfigMap/shard-c-agent-b17a1ce3
       ConfigMap/shard-c-agent-8a651ad3
       ConfigMap/shard-c-agent-80ed3ea6
       ConfigMap/shard-c-config-91ca376a
-    redis-sentinel.cdk8s.io/library-version: 0.1.0
-    redis-sentinel.cdk8s.io/objects: |
+    cdk8s-redis-sentinel/library-version: 0.1.0
+    cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-c
       Service/shard-c-0
       Service/shard-c-1
@@ -2519,7 +2519,7 @@ metadata:
       StatefulSet.apps/shard-c
       PodDisruptionBudget.policy/shard-c
       NetworkPolicy.networking.k8s.io/shard-c
-    redis-sentinel.cdk8s.io/summary: |-
+    cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
         "topology": {
@@ -2571,7 +2571,7 @@ metadata:
             26379
           ],
           "labels": {
-            "redis-sentinel.cdk8s.io/client-shard-c": "true"
+            "cdk8s-redis-sentinel/client-shard-c": "true"
           },
           "password": {
             "name": "shard-c-auth",
@@ -2590,7 +2590,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c
 spec:
   minReadySeconds: 15
@@ -2611,14 +2611,14 @@ spec:
         app.kubernetes.io/instance: shard-c
         app.kubernetes.io/managed-by: cdk8s-redis-sentinel
         app.kubernetes.io/name: redis-sentinel
-        redis-sentinel.cdk8s.io/topology: shard-c
+        cdk8s-redis-sentinel/topology: shard-c
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchExpressions:
-                  - key: redis-sentinel.cdk8s.io/spread
+                  - key: cdk8s-redis-sentinel/spread
                     operator: DoesNotExist
                 matchLabels:
                   app.kubernetes.io/component: server
@@ -2911,7 +2911,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c
 spec:
   maxUnavailable: 1
@@ -2929,7 +2929,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c
 spec:
   egress:
@@ -2976,7 +2976,7 @@ spec:
               app.kubernetes.io/name: redis-sentinel
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-c: "true"
+              cdk8s-redis-sentinel/client-shard-c: "true"
       ports:
         - port: 6379
           protocol: TCP
@@ -3008,7 +3008,7 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              redis-sentinel.cdk8s.io/client-shard-c: "true"
+              cdk8s-redis-sentinel/client-shard-c: "true"
       ports:
         - port: 8380
           protocol: TCP

@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -1102,7 +1102,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -2169,7 +2169,7 @@ metadata:
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-a
+    cdk8s-redis-sentinel/topology: shard-a
   name: shard-a-agent-80ed3ea6
 data:
   agent.cjs.part3: |
@@ -2397,7 +2397,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -3488,7 +3488,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -4555,7 +4555,7 @@ metadata:
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-b
+    cdk8s-redis-sentinel/topology: shard-b
   name: shard-b-agent-80ed3ea6
 data:
   agent.cjs.part3: |
@@ -4783,7 +4783,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-agent-b17a1ce3
 data:
   agent.cjs: |
@@ -5874,7 +5874,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-agent-8a651ad3
 data:
   agent.cjs.part2: |
@@ -6941,7 +6941,7 @@ metadata:
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-    redis-sentinel.cdk8s.io/topology: shard-c
+    cdk8s-redis-sentinel/topology: shard-c
   name: shard-c-agent-80ed3ea6
 data:
   agent.cjs.part3: |

@@ -2,19 +2,19 @@
  * The annotation that lists all objects of a topology, so that `cdkrs status` can report a missing one. It is set on
  * the servers' StatefulSet.
  */
-export const INVENTORY_ANNOTATION = 'redis-sentinel.cdk8s.io/objects';
+export const INVENTORY_ANNOTATION = 'cdk8s-redis-sentinel/objects';
 
 /**
  * The annotation that lists a topology's current Jobs and immutable ConfigMaps, whose names end in a hash. It
  * distinguishes them from the leftovers of earlier revisions. It is set on the servers' StatefulSet.
  */
-export const HASHED_INVENTORY_ANNOTATION = 'redis-sentinel.cdk8s.io/hashed-objects';
+export const HASHED_INVENTORY_ANNOTATION = 'cdk8s-redis-sentinel/hashed-objects';
 
 /**
  * The annotation with the version of the library that generated a topology's objects. It is set on the servers'
  * StatefulSet, outside the pod template, so a change restarts no pod.
  */
-export const VERSION_ANNOTATION = 'redis-sentinel.cdk8s.io/library-version';
+export const VERSION_ANNOTATION = 'cdk8s-redis-sentinel/library-version';
 
 /** Matches the content hash at the end of an object's name. */
 export const HASH_SUFFIX = /-[0-9a-f]{8}$/;

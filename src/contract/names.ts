@@ -19,13 +19,13 @@ export const MANAGED_BY = 'app.kubernetes.io/managed-by';
  * The label that holds the topology's name. `INSTANCE` holds the name too, but Argo CD overwrites that label with the
  * name of its Application.
  */
-export const TOPOLOGY = 'redis-sentinel.cdk8s.io/topology';
+export const TOPOLOGY = 'cdk8s-redis-sentinel/topology';
 
 /** The label that the CLI puts on each Job that it creates, and on that Job's pods. The value is the Job's name. */
-export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
+export const RUN_LABEL = 'cdk8s-redis-sentinel/run';
 
 /** The label of the server and Sentinel pods that may share a node. Its value is `preferred`. */
-export const SPREAD_LABEL = 'redis-sentinel.cdk8s.io/spread';
+export const SPREAD_LABEL = 'cdk8s-redis-sentinel/spread';
 
 /** The label keys that a topology's `labels` may not set. */
 export const OWN_LABELS: readonly string[] = [NAME, INSTANCE, COMPONENT, MANAGED_BY, TOPOLOGY, SPREAD_LABEL];
@@ -68,7 +68,7 @@ export function selector(topology: string, component?: Component): Labels {
  * that one pod can be a client of several topologies.
  */
 export function clientLabels(topology: string): Record<string, string> {
-  return { [`redis-sentinel.cdk8s.io/client-${topology}`]: 'true' };
+  return { [`cdk8s-redis-sentinel/client-${topology}`]: 'true' };
 }
 
 /**

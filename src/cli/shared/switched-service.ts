@@ -9,10 +9,10 @@ export type Service = Resource<ServiceSpec>;
  * The label that `cutover --switch-service` adds to a Service when it points the Service at a topology. The value is
  * the topology's name.
  */
-export const SWITCHED_LABEL = 'redis-sentinel.cdk8s.io/switched-to';
+export const SWITCHED_LABEL = 'cdk8s-redis-sentinel/switched-to';
 
 /** The annotation in which `cutover --switch-service` records its change to a Service ({@link SwitchRecord}). */
-export const SWITCH_ANNOTATION = 'redis-sentinel.cdk8s.io/switch';
+export const SWITCH_ANNOTATION = 'cdk8s-redis-sentinel/switch';
 
 export interface SwitchRecord {
   /** The Service's original selector and ports, which `cutover --back` restores. */

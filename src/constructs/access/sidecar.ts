@@ -106,7 +106,7 @@ export class Sidecar {
 
   /** A pod annotation with a hash of the configuration, so that a change restarts the application's pods. */
   get annotations(): Readonly<Record<string, string>> {
-    return { [`redis-sentinel.cdk8s.io/sidecar-${this.settings.name}`]: contentHash(this.data) };
+    return { [`cdk8s-redis-sentinel/sidecar-${this.settings.name}`]: contentHash(this.data) };
   }
 
   container(options: SidecarOptions = {}) {

@@ -72,7 +72,7 @@ export class Monitors extends Construct {
  * The label that distinguishes a metrics Service from the other Services of the same pods, so that each pod is scraped
  * once.
  */
-const METRICS_LABEL = 'redis-sentinel.cdk8s.io/metrics';
+const METRICS_LABEL = 'cdk8s-redis-sentinel/metrics';
 
 function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {
   const ports = new Map(endpoints.map(({ port, number }) => [port, number]));

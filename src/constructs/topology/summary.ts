@@ -11,7 +11,7 @@ import { topologyWarnings } from './warnings.js';
 /**
  * The annotation of the servers' StatefulSet that holds the `TopologySummary` as JSON. A change to it restarts no pods.
  */
-export const SUMMARY_ANNOTATION = 'redis-sentinel.cdk8s.io/summary';
+export const SUMMARY_ANNOTATION = 'cdk8s-redis-sentinel/summary';
 /** The version of the `TopologySummary` format. Increase it if an older CLI would misread the summary. */
 export const SUMMARY_VERSION = 1;
 

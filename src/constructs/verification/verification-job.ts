@@ -134,7 +134,7 @@ export class VerificationJob extends TopologyResource {
         : []),
       ...clientTlsVolume(props.tls, props),
     ];
-    const checked = props.revisions && { 'redis-sentinel.cdk8s.io/verifies': props.revisions.join(' ') };
+    const checked = props.revisions && { 'cdk8s-redis-sentinel/verifies': props.revisions.join(' ') };
     return podTemplate({
       ...props,
       pod: { ...props.pod, annotations: { ...props.pod?.annotations, ...checked } },

@@ -37,7 +37,7 @@ describe('dist/application', () => {
 /** Waits for the application's pod to be ready, and returns its name. */
 function clientPod(): Promise<string> {
   return until('the pod of the application', 60, async () => {
-    const pods = await application.kubectl.list<Pod>('pods', `redis-sentinel.cdk8s.io/client-${manifest.name}=true`);
+    const pods = await application.kubectl.list<Pod>('pods', `cdk8s-redis-sentinel/client-${manifest.name}=true`);
     const ready = pods.find(isReady);
     return ready ? ready.metadata.name : new Pending(`${pods.length} pods, none ready`);
   });

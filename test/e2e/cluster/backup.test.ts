@@ -229,7 +229,7 @@ it('a second topology restores a point in time with the same password', long, ()
 
 it('the second topology keeps its backups after the original is uninstalled', long, () =>
   withDiagnostics([deployment], async () => {
-    const owned = 'serviceaccount,secret -l redis-sentinel.cdk8s.io/topology=cache';
+    const owned = 'serviceaccount,secret -l cdk8s-redis-sentinel/topology=cache';
     await shell.must(`kubectl get ${owned} -o yaml > owned.yaml && kubectl delete ${owned}`);
     expect(await shell.must('cdkrs backup cache-restored')).toContain('with 3000 keys');
     await shell.must('kubectl create -f owned.yaml');

@@ -127,7 +127,7 @@ it('the verification survives the eviction of its pod', async () => {
   await kubectl('patch', 'service/cache-read', '-p', '{"spec":{"ports":[{"port":6379,"targetPort":1}]}}');
   const result = verify('120s');
   const { metadata } = await until('the pod of the verification', 60, async () => {
-    const pods = await topology.kubectl.list<Pod>('pods', 'redis-sentinel.cdk8s.io/run');
+    const pods = await topology.kubectl.list<Pod>('pods', 'cdk8s-redis-sentinel/run');
     return (
       pods.find((pod) => pod.status.phase === 'Running' && !pod.metadata.deletionTimestamp) ??
       new Pending('none is running')

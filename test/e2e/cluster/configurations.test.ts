@@ -23,7 +23,7 @@ describe('a topology', { sequential: true }, () => {
     const { kubectl, manifest } = topology;
     const { name } = topology.client;
     // Without the client label, the NetworkPolicy blocks the pod.
-    await kubectl.run(['label', 'pod', name, `redis-sentinel.cdk8s.io/client-${manifest.name}-`]);
+    await kubectl.run(['label', 'pod', name, `cdk8s-redis-sentinel/client-${manifest.name}-`]);
     const connect = `require('net').connect(6379,'${manifest.serverNames[0]}').setTimeout(2000,()=>process.exit(7)).on('connect',()=>process.exit(0)).on('error',()=>process.exit(8))`;
     // A NetworkPolicy takes effect within a second.
     await new Promise((resolve) => setTimeout(resolve, 2000));

@@ -210,7 +210,7 @@ describe.runIf(commandOf('GITOPS'))('with self-heal and pruning (needs GITOPS)',
             : [example('docs/gitops.md', '"automated":null', values), example('docs/gitops.md', '"selfHeal"', values)];
         await shell.must('kubectl create secret generic production-auth --from-literal=password=a-plain-password');
         await startRedis(deployment.kubectl, 'source', 'production-auth');
-        await shell.must(`kubectl label pod -l app=source redis-sentinel.cdk8s.io/client-production=true
+        await shell.must(`kubectl label pod -l app=source cdk8s-redis-sentinel/client-production=true
           mkdir -p dist/production && kubectl expose service source --name redis --dry-run=client -o yaml >dist/production/redis.yaml`);
         const topology = `${SMALL}${PROXIES}migrateFrom: { server: "source:6379", password: { name: production-auth } }\n`;
         await deploy(repository, topology);

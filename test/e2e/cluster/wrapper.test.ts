@@ -100,7 +100,7 @@ async function expectReadOnlyStatus(shell: Shell): Promise<void> {
 /** Adds the client ConfigMap to the application's pods, and removes their client label. */
 async function unlabelApplication({ kubectl }: Deployment): Promise<void> {
   const template = {
-    metadata: { labels: { 'redis-sentinel.cdk8s.io/client-company': null } },
+    metadata: { labels: { 'cdk8s-redis-sentinel/client-company': null } },
     spec: { containers: [{ name: 'app', envFrom: [{ configMapRef: { name: 'company-client' } }] }] },
   };
   await kubectl.run(['patch', 'deployment', 'company-client', '-p', JSON.stringify({ spec: { template } })]);

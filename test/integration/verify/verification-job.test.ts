@@ -23,7 +23,7 @@ const PROPS: VerificationJobProps = {
     servers: { name: 'cache-auth', key: 'redis-password' },
     sentinels: { name: 'cache-auth', key: 'redis-password' },
   },
-  clientLabels: { 'redis-sentinel.cdk8s.io/client-cache': 'true' },
+  clientLabels: { 'cdk8s-redis-sentinel/client-cache': 'true' },
   labels: { team: 'platform' },
 };
 
@@ -151,7 +151,7 @@ describe('the verification Job', () => {
 
   test('has the NetworkPolicy client labels on its pod only', () => {
     const { pod, job } = synth();
-    const client = 'redis-sentinel.cdk8s.io/client-cache';
+    const client = 'cdk8s-redis-sentinel/client-cache';
     expect(pod.metadata.labels).toMatchObject({
       [client]: 'true',
       team: 'platform',

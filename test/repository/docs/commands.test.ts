@@ -69,7 +69,7 @@ it('destructive commands select only the objects of one topology', () => {
   const calls = PAGES.flatMap((page) => read(page).match(/kubectl (delete|apply[^`\n]* --prune)[^`\n]*/g) ?? []);
   const selecting = calls.filter((call) => / (-l|--selector|--all)\b/.test(call));
   expect(selecting.length).toBeGreaterThan(3);
-  const ours = /redis-sentinel\.cdk8s\.io\/topology=|name=redis-sentinel,app\.kubernetes\.io\/instance=/;
+  const ours = /cdk8s-redis-sentinel\/topology=|name=redis-sentinel,app\.kubernetes\.io\/instance=/;
   expect(selecting.filter((call) => !ours.test(call))).toEqual([]);
 });
 
@@ -89,7 +89,7 @@ const OF_ALL_PODS = PAGES.flatMap((page) =>
     page,
     call,
   })),
-).filter(({ call }) => call.includes('redis-sentinel.cdk8s.io/topology='));
+).filter(({ call }) => call.includes('cdk8s-redis-sentinel/topology='));
 
 it.each(OF_ALL_PODS)('$page: $call selects only server and Sentinel pods', ({ call }) => {
   expect(call).toContain('app.kubernetes.io/component in (server,sentinel)');

@@ -36,7 +36,7 @@ test('client prints an environment file, with the other requirements as comments
   expect(
     stdout,
   ).toBe(`# mount key 'password' of the Secret production-auth as the file /etc/redis-sentinel/production/password
-# label the pods redis-sentinel.cdk8s.io/client-production: "true"
+# label the pods cdk8s-redis-sentinel/client-production: "true"
 # after a write that must not be lost: WAIT 1
 CACHE_SENTINELS=production-0:26379,production-1:26379,production-2:26379
 CACHE_MASTER_NAME=mymaster

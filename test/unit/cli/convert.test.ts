@@ -13,7 +13,7 @@ test('convert -o writes a topology that synth accepts, and prints the remaining 
     /^# yaml-language-server: .*\n# Converted from .*\n/,
   );
   expect(stderr).toContain('kubectl create secret generic shop-auth --from-file=password=/dev/stdin');
-  expect(stderr).toContain('redis-sentinel.cdk8s.io/client-shop: "true"');
+  expect(stderr).toContain('cdk8s-redis-sentinel/client-shop: "true"');
   expect(stderr).toMatch(/RELEASE-redis +shop-sentinel:26379/);
   expect(run(['synth'], { cwd })).toMatchObject({ status: 0, stderr: '' });
   expect(Object.values(contents(cwd)).filter((text) => text.includes('hunter2'))).toHaveLength(1);

@@ -126,7 +126,7 @@ test('warns about a Service that Helm manages, and repairs one whose manifest wa
   const before = { selector: { app: 'redis' }, ports: [{ port: 26379, targetPort: 26379 }] };
   const annotations = {
     'meta.helm.sh/release-name': 'redis',
-    'redis-sentinel.cdk8s.io/switch': JSON.stringify({ before, selector: { app: 'cache-sentinel' } }),
+    'cdk8s-redis-sentinel/switch': JSON.stringify({ before, selector: { app: 'cache-sentinel' } }),
   };
   const answers = {
     ...cluster(),

@@ -27,7 +27,7 @@ describe('status', () => {
     expect(execs.splice(3).sort()).toEqual([
       'get cronjobs,jobs,deployments -l app.kubernetes.io/name=redis-sentinel -o json',
       expect.stringMatching(/^get events .*reason=FailedCreate$/),
-      'get services -l redis-sentinel.cdk8s.io/switched-to=cache -o json',
+      'get services -l cdk8s-redis-sentinel/switched-to=cache -o json',
       expect.stringMatching(/^get statefulsets,configmaps,/),
     ]);
     expect(list).toBe('get pods,statefulsets -l app.kubernetes.io/name=redis-sentinel -o json');
@@ -76,7 +76,7 @@ describe('status', () => {
   });
 
   test('reports a switched Service whose old manifest was applied again', async () => {
-    const annotations = { 'redis-sentinel.cdk8s.io/switch': json({ before: {}, selector: { new: 'yes' } }) };
+    const annotations = { 'cdk8s-redis-sentinel/switch': json({ before: {}, selector: { new: 'yes' } }) };
     const service = (name: string, selector: object) => ({ metadata: { name, annotations }, spec: { selector } });
     const items = [service('intact', { new: 'yes' }), service('merged', { new: 'yes', old: 'yes' })];
     const { status, stdout } = await new FakeKubectl({ ...cluster(), 'get services': { out: json({ items }) } }).run(
@@ -408,7 +408,7 @@ test('verify runs the same Job as synth, with a new name and without controller 
   expect(job.metadata).not.toHaveProperty('annotations');
   expect(job.spec.selector).toBeUndefined();
   expect(job.spec.template.spec).toEqual(emitted.spec.template.spec);
-  const { 'redis-sentinel.cdk8s.io/run': by, ...labels } = job.spec.template.metadata.labels;
+  const { 'cdk8s-redis-sentinel/run': by, ...labels } = job.spec.template.metadata.labels;
   expect(by).toBe('cache-verify-0123abcd');
   expect(labels).toEqual(emitted.spec.template.metadata.labels);
 });

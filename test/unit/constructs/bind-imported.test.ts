@@ -5,7 +5,7 @@ import { Auth, Network, Profile, RedisSentinel, type RedisSentinelProps, Sentine
 import { type PlainObject, synth } from './synth.js';
 
 const APP = { name: 'app', image: 'shop:1' };
-const CLIENT_LABEL = { 'redis-sentinel.cdk8s.io/client-cache': 'true' };
+const CLIENT_LABEL = { 'cdk8s-redis-sentinel/client-cache': 'true' };
 const names = (list: PlainObject[]) => list.map(({ name }) => name);
 
 describe('an imported workload', () => {

@@ -7,7 +7,7 @@ import { Auth, Network, RedisSentinel, type RedisSentinelProps, SentinelAuth, Tl
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
-const LABEL = { 'redis-sentinel.cdk8s.io/client-cache': 'true' };
+const LABEL = { 'cdk8s-redis-sentinel/client-cache': 'true' };
 
 describe('bind', () => {
   test('gives a workload the addresses, master name, password file and client label', () => {
@@ -147,7 +147,7 @@ describe('bind', () => {
       REDIS_PASSWORD_FILE: '/etc/redis-sentinel/cache/password',
       SESSIONS_PASSWORD_FILE: '/etc/redis-sentinel/sessions/password',
     });
-    expect(Object.keys(metadata.labels)).toContain('redis-sentinel.cdk8s.io/client-sessions');
+    expect(Object.keys(metadata.labels)).toContain('cdk8s-redis-sentinel/client-sessions');
   });
 
   test('rejects a prefix that the container already uses, and leaves the workload unchanged', () => {
@@ -269,7 +269,7 @@ describe('during a staged change, a bound workload', () => {
 test('the example application passes Pod Security restricted and is bound', () => {
   const objects: PlainObject[] = application(new App()).toJson();
   const { metadata, spec } = objects.find(({ kind }) => kind === 'Deployment').spec.template;
-  expect(metadata.labels).toMatchObject({ 'redis-sentinel.cdk8s.io/client-application': 'true' });
+  expect(metadata.labels).toMatchObject({ 'cdk8s-redis-sentinel/client-application': 'true' });
   expect(spec.securityContext).toMatchObject({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
   const [app] = spec.containers;
   expect(app.securityContext).toMatchObject({

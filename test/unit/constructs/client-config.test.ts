@@ -36,7 +36,7 @@ describe('the client ConfigMap', () => {
       REDIS_SENTINEL_PORT: '26379',
       REDIS_SERVER_PORT: '6379',
       REDIS_MASTER_NAME: 'mymaster',
-      REDIS_CLIENT_LABEL: 'redis-sentinel.cdk8s.io/client-cache=true',
+      REDIS_CLIENT_LABEL: 'cdk8s-redis-sentinel/client-cache=true',
       REDIS_PASSWORD_SECRET_NAME: 'cache-auth',
       REDIS_PASSWORD_SECRET_KEY: 'password',
       REDIS_SENTINEL_PASSWORD_SECRET_NAME: 'cache-auth',

@@ -18,7 +18,7 @@ const EVERYTHING: RedisSentinelProps = {
   verification: true,
   network: Network.clients({ namespaces: ['shop'], metrics: { namespaces: ['monitoring'] }, dns: 'cluster' }),
 };
-const CLIENT = { 'redis-sentinel.cdk8s.io/client-cache': 'true' };
+const CLIENT = { 'cdk8s-redis-sentinel/client-cache': 'true' };
 
 /** Returns the topology's pods by component, and several peers outside the topology. */
 function peersIn({ objects }: { objects: PlainObject[] }): Record<string, Peer> {

@@ -111,7 +111,7 @@ describe('a topology that sets every prop', () => {
       namespaceSelector: {
         matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: ['shop', 'search'] }],
       },
-      podSelector: { matchLabels: { 'redis-sentinel.cdk8s.io/client-every': 'true' } },
+      podSelector: { matchLabels: { 'cdk8s-redis-sentinel/client-every': 'true' } },
     });
   });
 

@@ -289,7 +289,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
 
   test("only the members' own Services and those for a ServiceMonitor expose the agents", () => {
     const services = all('Service').filter(
-      ({ metadata, spec }) => !('redis-sentinel.cdk8s.io/metrics' in metadata.labels) && !spec.publishNotReadyAddresses,
+      ({ metadata, spec }) => !('cdk8s-redis-sentinel/metrics' in metadata.labels) && !spec.publishNotReadyAddresses,
     );
     for (const { spec } of services) {
       for (const { name, port } of spec.ports)

@@ -15,7 +15,7 @@ test.each([
   const migrateFrom = host.includes('sentinel') ? ExternalRedis.sentinels([host]) : ExternalRedis.server(host);
   const { metadata } = synth({ migrateFrom }).one('Deployment', 'cache-mover').spec.template;
   const clientOf = ['cache', ...(topology === undefined ? [] : [topology])].map(
-    (name) => `redis-sentinel.cdk8s.io/client-${name}`,
+    (name) => `cdk8s-redis-sentinel/client-${name}`,
   );
   expect(metadata.labels).toMatchObject(Object.fromEntries(clientOf.map((label) => [label, 'true'])));
 });
@@ -112,7 +112,7 @@ describe('the labels', () => {
       expect(template.metadata.labels).toEqual({
         ...of(component),
         'app.kubernetes.io/managed-by': 'cdk8s-redis-sentinel',
-        'redis-sentinel.cdk8s.io/topology': 'cache',
+        'cdk8s-redis-sentinel/topology': 'cache',
       });
       expect(manifest.one('PodDisruptionBudget', name).spec.selector).toEqual({ matchLabels: of(component) });
     }
@@ -125,7 +125,7 @@ describe('the labels', () => {
   test('of clients are stable', () => {
     const chart = new Chart(new App(), 'chart');
     expect(new RedisSentinel(chart, 'cache', { name: 'cache' }).clientLabels).toEqual({
-      'redis-sentinel.cdk8s.io/client-cache': 'true',
+      'cdk8s-redis-sentinel/client-cache': 'true',
     });
   });
 });
@@ -170,7 +170,7 @@ describe('the pods', () => {
   });
 
   test('never share a node, and prefer different zones', () => {
-    const matchExpressions = [{ key: 'redis-sentinel.cdk8s.io/spread', operator: 'DoesNotExist' }];
+    const matchExpressions = [{ key: 'cdk8s-redis-sentinel/spread', operator: 'DoesNotExist' }];
     const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { ...selector, matchExpressions } };
     expect(pod.affinity.podAntiAffinity).toEqual({ requiredDuringSchedulingIgnoredDuringExecution: [term] });
     expect(pod.topologySpreadConstraints).toEqual([
@@ -315,7 +315,7 @@ describe('the NetworkPolicy', () => {
     const { spec } = synth().one('NetworkPolicy');
     expect(spec.ingress[0].from).toEqual([
       { podSelector: spec.podSelector },
-      { podSelector: { matchLabels: { 'redis-sentinel.cdk8s.io/client-cache': 'true' } } },
+      { podSelector: { matchLabels: { 'cdk8s-redis-sentinel/client-cache': 'true' } } },
     ]);
     expect(spec.policyTypes).toEqual(['Ingress', 'Egress']);
   });

@@ -35,7 +35,7 @@ export function* breakingChanges(generated: ApiObjectProps, final: ApiObjectProp
 }
 
 function* labelRules(what: string, generated: Labels = {}, final?: Labels): Generator<BreakingChange> {
-  const isOurs = (key: string) => OWN_LABELS.includes(key) || key.startsWith('redis-sentinel.cdk8s.io/');
+  const isOurs = (key: string) => OWN_LABELS.includes(key) || key.startsWith('cdk8s-redis-sentinel/');
   const fix = "Add labels with 'labels' or 'pod.labels'. Selectors or the commands rely on this label.";
   for (const key of Object.keys(generated).filter(isOurs)) {
     yield* fixed(`the ${what} ${key}`, generated[key], final?.[key], fix);

@@ -31,7 +31,7 @@ it("the README's first commands deploy its chart, and show the Job's get, set an
   // A suspended Job never completes, like one that has failed.
   await shell.must(`kubectl create job earlier --image=none --dry-run=client -o json |
     kubectl patch --local -f - --type merge -p '{"spec":{"suspend":true}}' -o json | kubectl create -f -
-    kubectl label job earlier redis-sentinel.cdk8s.io/topology=quickstart`);
+    kubectl label job earlier cdk8s-redis-sentinel/topology=quickstart`);
   const again = commands.slice(commands.indexOf('kubectl apply'));
   await shell.must(again.replace('--timeout=10m', '--timeout=2s'), { failures: [1] });
   await shell.must(`${/Before a second attempt, run `(.+?)`/.exec(read('README.md'))?.[1]}\n${again}`);

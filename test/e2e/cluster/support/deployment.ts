@@ -152,7 +152,7 @@ export class Deployment {
    */
   async hurryKubelets(): Promise<void> {
     const pods = (await this.pods()).map(({ metadata }) => metadata.name);
-    await this.kubectl.run(['annotate', 'pod', ...pods, '--overwrite', `redis-sentinel.cdk8s.io/hurry=${Date.now()}`]);
+    await this.kubectl.run(['annotate', 'pod', ...pods, '--overwrite', `cdk8s-redis-sentinel/hurry=${Date.now()}`]);
   }
 
   /**

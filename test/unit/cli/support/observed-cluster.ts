@@ -13,7 +13,7 @@ export function cluster(observation = observed()): Answers {
   const items = [
     ...observation.sets.map(({ name, replicas }) => ({
       kind: 'StatefulSet',
-      metadata: { name, labels, annotations: { 'redis-sentinel.cdk8s.io/library-version': '1.2.3' } },
+      metadata: { name, labels, annotations: { 'cdk8s-redis-sentinel/library-version': '1.2.3' } },
       spec: { replicas, template: { spec: { containers: [] } } },
     })),
     ...observation.pods.map(({ name, node }) => ({

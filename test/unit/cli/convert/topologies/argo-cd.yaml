@@ -3,7 +3,7 @@
 # - the memory limit of a server is 1Gi (`memory`); the chart set no limit
 # - failover starts when the master has not replied for 3s; the chart waited 10s
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
-# - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
+# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: argocd
 persistence: none
 auth: { secret: { name: argocd-redis, key: auth }, sentinels: none }

@@ -1,6 +1,6 @@
 # Converted from objects of Opstree's operator.
 # Defaults that differ:
-# - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
+# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: main
 resources:
   sentinel: { limits: { memory: 128Mi } }

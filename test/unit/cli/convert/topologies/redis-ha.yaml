@@ -1,7 +1,7 @@
 # Converted from the values of the redis-ha chart.
 # Defaults that differ:
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
-# - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
+# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 # - the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces:
 #   [monitoring] } }`
 masterName: main

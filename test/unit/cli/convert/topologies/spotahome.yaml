@@ -1,6 +1,6 @@
 # Converted from an object of Spotahome's operator.
 # Defaults that differ:
-# - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
+# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 namespace: caches
 labels: { team: shop }
 servers: 2

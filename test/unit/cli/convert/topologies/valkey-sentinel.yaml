@@ -2,7 +2,7 @@
 # Defaults that differ:
 # - the Sentinels run in the servers' pods; the chart gave them separate pods
 # - each server needs a node of its own; `spread: preferred` lets servers share a node
-# - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
+# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 servers: 5
 engine: valkey
 memory: 2Gi
