@@ -43,21 +43,49 @@ export function inheritOrigin({ term, position }: HeldData, epoch: number, promi
 
 /** Whether the master of `next` has all of the data, except for unconfirmed writes that a failover may lose. */
 export function isInherited(data: HeldData, next: Term): boolean {
-  const { term, position, streamId, seenOffset = 0, neededOffset = Infinity, isSealed } = data;
-  const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
-  if (term.master === undefined || isOtherLineage) return false;
+  const { term, position, neededOffset = Infinity } = data;
+  if (!areRelated(term, next)) return false;
+  // Within one term, all data has come from its master.
   if (next.epoch === term.epoch) return isSameTerm(term, next);
+  // A forced election proves nothing about the data of earlier terms.
   if ((next.forcedIn ?? 0) > term.epoch) return false;
   const own = extentOf(position, position.maxEpoch);
   const ancestor = next.ancestry?.find(({ epoch }) => epoch === own.epoch);
-  if (streamId && ancestor?.stream && ancestor.stream !== shortId(streamId)) return false;
+  const isUnbroken = hasUnbrokenSuccession(data, own, next);
+  // The ancestry no longer has the data's epoch, or never had it, so only the succession can prove anything.
+  if (!ancestor) return isUnbroken;
+  if (isOtherStream(data, ancestor)) return false;
+  // Files without a mark have no offset to compare, so the succession is the only proof.
+  if (isUnbroken && own.offset === undefined) return true;
+  // A running server's offset is exact, and the data has nothing to keep beyond `neededOffset`.
+  if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
+  if (!isUnbroken && wasSeenAhead(data, ancestor)) return false;
+  return reaches(ancestor, own);
+}
+
+/** Whether the epochs of two terms can be compared. They cannot on a new volume, or across lineages. */
+function areRelated(term: Term, next: Term): boolean {
+  const isOtherLineage = term.lineage !== undefined && next.lineage !== undefined && term.lineage !== next.lineage;
+  return term.master !== undefined && !isOtherLineage;
+}
+
+/** Whether every election since the data's own term has begun with all data of the previous master. */
+function hasUnbrokenSuccession({ term, position, isSealed }: HeldData, own: DataExtent, next: Term): boolean {
   // An origin accounts only for the writes before a master's promise. If its agent then dies, a master may accept more.
   const isFinal = !position.wasMaster || isSealed === true;
-  const isUnbroken = isFinal && own.epoch === term.epoch && term.epoch < next.epoch && next.origin === originOf(term);
-  if (!ancestor || (isUnbroken && own.offset === undefined)) return isUnbroken;
-  if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;
-  const wasAhead = !position.wasMaster && ancestor.isLive && !ancestor.isWhole && seenOffset > Number(ancestor.offset);
-  return (isUnbroken || !wasAhead) && reaches(ancestor, own);
+  const isOfTerm = own.epoch === term.epoch;
+  return isFinal && isOfTerm && term.epoch < next.epoch && next.origin === originOf(term);
+}
+
+/** Whether the data has another replication ID than the ancestor. Their offsets then count different writes. */
+function isOtherStream({ streamId }: HeldData, ancestor: DataExtent): boolean {
+  return !!streamId && !!ancestor.stream && ancestor.stream !== shortId(streamId);
+}
+
+/** Whether a replica was seen ahead of the running replica that has won. Its files' lower offset cannot refute that. */
+function wasSeenAhead({ position, seenOffset = 0 }: HeldData, ancestor: DataExtent): boolean {
+  const hasReplicaWon = ancestor.isLive === true && !ancestor.isWhole;
+  return !position.wasMaster && hasReplicaWon && seenOffset > Number(ancestor.offset);
 }
 
 /** Returns the offset at which the history of `term` has left a replication stream, or Infinity if it is not known to. */
