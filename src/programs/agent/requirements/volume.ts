@@ -4,10 +4,9 @@ import { access, constants, link, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { UnmetRequirements } from '../../../contract/requirements.js';
 import { PRIVATE_MODE } from '../common/files.js';
+import { lacksHardLinks } from '../storage/durable-files.js';
 
 const DENIED: readonly unknown[] = ['EACCES', 'EPERM'];
-/** The errors of `link()` on file systems without hard links, such as SMB shares and FUSE mounts of buckets. */
-const NO_LINKS: readonly unknown[] = ['ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EPERM', 'EMLINK'];
 
 /** Returns the first of the folders that this process may not use, or of the files that it may not read. */
 export async function deniedPath(
@@ -33,7 +32,7 @@ export async function linkError(folder: string): Promise<string | undefined> {
   const isWritten = (await errorCodeOf(writeFile(file, '', { mode: PRIVATE_MODE }))) === undefined;
   const code = isWritten ? await errorCodeOf(link(file, name)) : undefined;
   await cleanUp();
-  return NO_LINKS.includes(code) ? code : undefined;
+  return lacksHardLinks({ code }) ? code : undefined;
 }
 
 /** Resolves with the code of the operation's error, or with undefined if the operation succeeds. */

@@ -1,7 +1,9 @@
 // Writes that survive a power failure once they have returned.
 
 import { randomUUID } from 'node:crypto';
+import { createReadStream, createWriteStream } from 'node:fs';
 import { dirname } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { crc32 } from 'node:zlib';
 import { PRIVATE_MODE } from '../common/files.js';
 import { disk, readIfExists } from './file-system.js';
@@ -98,11 +100,11 @@ export async function createFolder(folder: string, build: (draft: string) => Pro
 }
 
 /** Whether this error of `link()` means that the file system has no hard links, like an SMB share. */
-export function lacksHardLinks({ code }: NodeJS.ErrnoException): boolean {
+export function lacksHardLinks({ code }: Partial<NodeJS.ErrnoException>): boolean {
   return ['ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EPERM', 'EMLINK'].includes(`${code}`);
 }
 
-/** Creates a hard link. If the file system has none, creates a flushed copy with the same modification time. */
+/** Creates a hard link. If the file system has none, creates a flushed copy, if possible with the same modification time. */
 export async function linkOrCopy(path: string, newPath: string): Promise<void> {
   await disk.link(path, newPath).catch(async (error: Error) => {
     if (!lacksHardLinks(error)) throw error;
@@ -110,8 +112,11 @@ export async function linkOrCopy(path: string, newPath: string): Promise<void> {
     // The middle of the millisecond survives the rounding of `utimes`.
     const seconds = (Math.floor((await disk.stat(path)).mtimeMs) + 0.5) / 1000;
     try {
-      await disk.copyFile(path, draft);
-      await disk.utimes(draft, seconds, seconds);
+      // On an SMB share, another user owns every file. The agent may set neither its mode, as `copyFile` does, nor its time.
+      await pipeline(createReadStream(path), createWriteStream(draft, { mode: PRIVATE_MODE }));
+      await disk.utimes(draft, seconds, seconds).catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== 'EPERM') throw error;
+      });
       await syncFile(draft);
       await disk.rename(draft, newPath);
     } finally {

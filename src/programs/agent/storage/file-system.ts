@@ -1,12 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { copyFile, link, mkdir, open, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
+import { link, mkdir, open, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
 
 /**
  * The calls through which this folder reads and changes a data volume. Tests replace them with calls that fail, or that
  * lose unflushed data (test/support/agent/faulty-disk.ts).
  */
 export const disk = {
-  copyFile,
   existsSync,
   link,
   mkdir,

@@ -218,6 +218,21 @@ describe('the guard of a replica', () => {
     expect(copiesIn(dir)).toEqual(['replaced-in-epoch-3']);
   });
 
+  it('copies the files if another user owns them, as on an SMB share', async () => {
+    const failure = Object.assign(new Error('not permitted'), { code: 'EPERM' });
+    // `copyFile` fails there too, because it sets the file's mode.
+    const calls = [vi.spyOn(disk, 'link'), vi.spyOn(disk, 'utimes'), vi.spyOn(fs, 'copyFile')];
+    for (const call of calls) call.mockRejectedValue(failure);
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      for (const call of calls) call.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const dir = volumeWith(FILES);
+    await guarding(dir).start();
+    expect(contentOf(dir, 'held')).toBe(markAt(10));
+  });
+
   it('starts a server whose files cannot be held only if the master has their data', async () => {
     const link = vi.spyOn(disk, 'link').mockRejectedValue(Object.assign(new Error('full'), { code: 'ENOSPC' }));
     onTestFinished(() => link.mockRestore());
