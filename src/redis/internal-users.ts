@@ -31,3 +31,9 @@ export function derivedPassword(password: string, user: InternalUser): string {
 
 /** The names of all ACL users that a mover creates start with this prefix. */
 export const USER_PREFIX = 'cdk8s-redis-sentinel:';
+
+/**
+ * The spelling of `AUTH` in the logins that `verify` and `revoke` expect to fail. `ACL LOG` keeps a separate entry for
+ * each spelling, so `diagnose` can ignore these logins and still report those of an application.
+ */
+export const TEST_AUTH = 'aUTH';

@@ -364,7 +364,7 @@ function denials(pods: readonly MeasuredPod[]): Cause[] {
               user === undefined
                 ? 'logs in as a user that does not exist'
                 : `logs in as '${user}' with a wrong password`,
-              "Correct that application's credentials, and restart it. Ignore a single denial after `verify`, which tries a wrong password.",
+              "Correct that application's credentials, and restart it.",
             ];
       // A single denial is more likely a typing error than an incident.
       return found('Denied', count > 1 ? 'error' : 'warning', `A client at ${host} ${problem}.`, fix, evidence);

@@ -11,6 +11,8 @@ import type { ProgramSettings } from './job-settings.js';
 export function masterOptions(settings: ProgramSettings): RedisOptions {
   const { sentinels, fronts = sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
+    // The Job's ACL user may not send CLIENT SETINFO, and `diagnose` would report the denial.
+    disableClientInfo: true,
     sentinels: fronts.map(({ host, port }) => ({ host, port })),
     name: masterName,
     role: 'master',

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { checkServerIdentity, type PeerCertificate, type TLSSocket } from 'node:tls';
 import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, dial, formatAddress } from '../../redis/endpoint.js';
+import { TEST_AUTH } from '../../redis/internal-users.js';
 import type { CheckContext } from './check.js';
 import { connected, NoReply, noReplyMessage } from './connection.js';
 import { checkEach, Unhealthy } from './finding.js';
@@ -27,7 +28,7 @@ export async function noPassword(context: CheckContext): Promise<string> {
 export async function wrongPassword(context: CheckContext): Promise<string> {
   const { withPassword, withoutPassword } = await allEndpoints(context);
   const wrong = randomBytes(16).toString('hex');
-  await checkEach(withPassword, (address) => unexpectedReply(address, context, ['AUTH', wrong], 'WRONGPASS'), {
+  await checkEach(withPassword, (address) => unexpectedReply(address, context, [TEST_AUTH, wrong], 'WRONGPASS'), {
     expected: "the error 'WRONGPASS' from each",
     fix: "restart that pod if ACL LIST shows 'nopass' for its default user",
   });
@@ -60,7 +61,7 @@ async function unexpectedReply(
   expectedError?: string,
 ) {
   const error = await connected(address, { tls: settings.tls }, (one) => one.errorOf(...command));
-  const how = command[0] === 'AUTH' ? 'with a wrong password' : 'without a password';
+  const how = command[0] === TEST_AUTH ? 'with a wrong password' : 'without a password';
   if (error === undefined) return expectedError && `${formatAddress(address)} accepts clients ${how}`;
   if (expectedError && error.startsWith(expectedError)) return undefined;
   return `${formatAddress(address)} replied '${error}' ${how}`;

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
 import type { PodEvidence } from '../../../src/contract/evidence.js';
-import { Engine } from '../../../src/index.js';
+import { Drill, Engine, Profile } from '../../../src/index.js';
 import { INSTALLED } from '../../support/configured-server.js';
-import { inAgent } from './support/in-agent.js';
+import { inAgent, inAgentWithInput } from './support/in-agent.js';
 import { repeatDuringTest } from './support/repeat.js';
 import { untilEvaluated } from './support/status.js';
 import { loginOf, sendAs, startWithUsers } from './support/users.js';
@@ -42,6 +42,23 @@ it.each(INSTALLED.map(({ kind }) => kind))(
       patterns: [{ name: 'shop:cart:*', keys: 2 }],
     });
     expect(JSON.stringify([ofMaster, ofReplica])).not.toContain('private');
+  },
+  120_000,
+);
+
+it.each(INSTALLED.map(({ kind }, i) => ({ kind, profile: i === 0 ? Profile.DEFAULT : Profile.DURABLE })))(
+  "on $kind, the probes of `verify` and `revoke` are no denials, and do not hide an application's",
+  async ({ kind, profile }) => {
+    const verification = { compareKeys: 10, drill: Drill.switchover() };
+    const { rehearsal, master } = await startWithUsers({ engine: Engine[kind](), profile, verification });
+    const denialsAfterProbes = async () => {
+      expect(await rehearsal.verify()).toMatchObject({ code: 0 });
+      await inAgentWithInput('an-old-password', rehearsal, master, 'test-password');
+      return (await inAgent<PodEvidence>(rehearsal, master, 'diagnose', '0')).denials;
+    };
+    expect(await denialsAfterProbes()).toEqual([]);
+    await sendAs(rehearsal, 'server', master, { user: 'shop', password: 'wrong' }, ['PING']);
+    expect(await denialsAfterProbes()).toMatchObject([{ user: 'shop', reason: 'auth', count: 1 }]);
   },
   120_000,
 );

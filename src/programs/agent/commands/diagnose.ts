@@ -11,7 +11,7 @@ import {
 import { clientsIn, connectionsByHost, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
 import { Connection } from '../../../redis/connection.js';
 import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
-import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
+import { BACKUP_USER, INTERNAL_USERS, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
@@ -126,7 +126,7 @@ async function denialsOf(send: Send, process: Denial['process'], users: readonly
     const user = field('username');
     // The topology's own processes are denied by design, for example a replica of an earlier epoch.
     const isInternal = /^(agent|replica):/.test(user) || INTERNAL_USERS.some((name) => name === user);
-    if (!client || isInternal || INTERNAL_CLIENT.test(client.field('name'))) return [];
+    if (!client || isInternal || field('object') === TEST_AUTH || INTERNAL_CLIENT.test(client.field('name'))) return [];
     return {
       process,
       reason: field('reason'),

@@ -9,7 +9,7 @@ import {
 import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { ask } from '../../../redis/connection.js';
 import { type Endpoint, formatAddress } from '../../../redis/endpoint.js';
-import { derivedPassword } from '../../../redis/internal-users.js';
+import { derivedPassword, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentSettings } from '../config/agent-settings.js';
@@ -121,7 +121,12 @@ async function acceptingUsers(settings: AgentSettings, users: readonly string[],
   const accepted = new Set<string>();
   for (const port of [...(hasServer ? [redisPort] : []), ...(hasSentinel ? [sentinelPort] : [])]) {
     const accepts = async (user: string, tried: string) => {
-      const outcome = await ask({ host, port, tls }, ['AUTH', user, tried], CONNECTION_TEST_TIMEOUT_MS, AGENT_LIMITS);
+      const outcome = await ask(
+        { host, port, tls },
+        [TEST_AUTH, user, tried],
+        CONNECTION_TEST_TIMEOUT_MS,
+        AGENT_LIMITS,
+      );
       if (outcome.kind === 'reply') return true;
       if (outcome.kind === 'denied' && outcome.message.startsWith('WRONGPASS')) return false;
       throw new Error(`The login on port ${port} could not be tested: ${describe(outcome)}.`);

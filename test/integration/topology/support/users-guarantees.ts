@@ -164,11 +164,8 @@ function expectNoPasswordOnDisk(rehearsal: Rehearsal): void {
   }
 }
 
-/**
- * Expected denials. The verification tries a wrong password, and its client sends the optional CLIENT SETINFO. That
- * command is not granted, because the ACL must also work on Redis 7.0, which lacks it.
- */
-const EXPECTED = ['default auth AUTH', 'verification command client|setinfo'];
+/** The expected denials. The verification tries a wrong password. */
+const EXPECTED = ['default auth aUTH'];
 /** A sealed master rejects a replica that reconnects before its own agent has sealed it (rule 5 of the protocol). */
 const REPLICA_OF_PAST_EPOCH = /^replica:epoch-\S+ auth AUTH$/;
 
