@@ -19,6 +19,7 @@ export {
   type UserSecret,
 } from './constructs/auth/auth.js';
 export type { BackupServiceAccountOptions } from './constructs/backup/backup-pod.js';
+export type { ContainerResourceOptions, CpuAmount, ResourceAmounts } from './constructs/kube/container-resources.js';
 export type {
   ClaimRetention,
   IpBlock,
@@ -96,12 +97,7 @@ export type { AccessOptions, ProxyServiceOptions, SentinelServiceOptions } from 
 export type { BackupOptions, RestoreOptions } from './constructs/topology/props/backup.js';
 export type { ImageOptions } from './constructs/topology/props/engine.js';
 export type { ExporterOptions, MetricsOptions } from './constructs/topology/props/metrics.js';
-export type {
-  ContainerResourceOptions,
-  CpuAmount,
-  ResourceAmounts,
-  ResourceOptions,
-} from './constructs/topology/props/resources.js';
+export type { ResourceOptions } from './constructs/topology/props/resources.js';
 export type { WriteSafetyOptions } from './constructs/topology/props/safety.js';
 export type { RedisSentinelProps } from './constructs/topology/props.js';
 export { RedisSentinel } from './constructs/topology/redis-sentinel.js';

@@ -45,14 +45,15 @@ export function labels(topology: string, component?: Component): Labels {
 }
 
 /**
- * Returns the name of the topology that an object belongs to, given the object's labels.
+ * Returns the name of the topology that an object belongs to, given the object's labels. Returns undefined if they name
+ * another application, because Helm and server-side apply keep the other labels of an object that they take over.
  *
  * Reads the `TOPOLOGY` label, and falls back to `INSTANCE` for PVCs. `TOPOLOGY` cannot be added to PVCs, because
  * `volumeClaimTemplates` is immutable. `INSTANCE` is reliable only on PVCs, because GitOps tools may overwrite it on
  * other objects.
  */
 export function topologyOf(objectLabels: Labels = {}): string | undefined {
-  return objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE];
+  return objectLabels[NAME] === ANY_TOPOLOGY[NAME] ? (objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE]) : undefined;
 }
 
 /**
@@ -95,11 +96,13 @@ export function topologyOfService(host: string): string | undefined {
  * Returns the names of a topology's Kubernetes objects. They must not change between releases. A renamed StatefulSet
  * would orphan its volumes. A renamed Service would get a new IP address, while the other servers and the Sentinels
  * still use the old address.
+ *
+ * Only the servers' StatefulSet has the plain name, because a topology is often named after its application.
  */
 export function objectNames(topology: string) {
   return {
     topology,
-    serviceAccount: topology,
+    serviceAccount: `${topology}-servers`,
     /** The ConfigMap with the configuration files and scripts. */
     config: (hash: string) => `${topology}-config-${hash}`,
     /** Prefix of the ConfigMaps that hold the agent's program. */
@@ -112,8 +115,10 @@ export function objectNames(topology: string) {
     secret: `${topology}-auth`,
     /** The default name of the Secret with the TLS certificate, and the name of the cert-manager Certificate. */
     tls: `${topology}-tls`,
-    /** The StatefulSet and PodDisruptionBudget of the servers. */
+    /** The StatefulSet of the servers. */
     servers: topology,
+    /** The PodDisruptionBudget of the servers. */
+    serverBudget: `${topology}-servers`,
     /** A server's pod, and the Service that gives it a stable address. */
     server: (ordinal: number) => `${topology}-${ordinal}`,
     serversHeadless: `${topology}-headless`,
@@ -129,7 +134,7 @@ export function objectNames(topology: string) {
     /** The ConfigMap with the Grafana dashboard. */
     dashboard: `${topology}-dashboard`,
     /** The NetworkPolicy of the servers and Sentinels. */
-    networkPolicy: topology,
+    networkPolicy: `${topology}-servers`,
     /** The NetworkPolicy of the verification Job. */
     verification: `${topology}-verify`,
     /**
@@ -151,7 +156,7 @@ export function objectNames(topology: string) {
     mover: `${topology}-mover`,
     /** The Deployment, Service and NetworkPolicy that connect the two sites of an active-standby pair (`standbyOf`). */
     bridge: `${topology}-bridge`,
-    /** The name of the Service for all Sentinels, and of their StatefulSet if they run in their own pods. */
+    /** The name of the Service for all Sentinels, and of their StatefulSet and budget if they run in their own pods. */
     sentinels: `${topology}-sentinel`,
     /** The name of a Sentinel's own pod, and of the Service that gives that pod a stable address. */
     sentinel: (ordinal: number) => `${topology}-sentinel-${ordinal}`,

@@ -7,6 +7,9 @@ const BASELINE = '872c11303d3bd7ab47d3867a4bcc398f8cb5a53e';
 
 const ROOT = join(import.meta.dirname, '../..');
 
+/** The baseline is older than the first release, and has another prefix in its labels and annotations. */
+const withFinalPrefix = (manifest: string) => manifest.replaceAll('redis-sentinel.cdk8s.io/', 'cdk8s-redis-sentinel/');
+
 export interface Release<T> {
   /** The name of the release in test titles. */
   readonly name: string;
@@ -31,7 +34,7 @@ export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_
   const lines = (...args: string[]) => git(...args).match(/.+/g) ?? [];
   const objectsOf = (release: string) =>
     lines('ls-tree', '-r', '--name-only', release, `dist/${topology}/`)
-      .flatMap((path) => parseAllDocuments(git('show', `${release}:${path}`)))
+      .flatMap((path) => parseAllDocuments(withFinalPrefix(git('show', `${release}:${path}`))))
       .map((document) => document.toJS() as T | null)
       .filter((object) => object !== null);
 

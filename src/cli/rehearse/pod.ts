@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.js';
+import { millicores } from '../../constructs/kube/container-resources.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
-import { millicores } from '../../constructs/topology/props/resources.js';
 import type { Modules } from './binaries.js';
 import { Cgroup } from './cgroup.js';
 import { type ContainerPlan, LocalContainer, planProbe, runProbe } from './container.js';

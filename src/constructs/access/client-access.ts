@@ -1,4 +1,4 @@
-import { ApiObject, type ApiObjectMetadataDefinition } from 'cdk8s';
+import { ApiObject, type ApiObjectMetadataDefinition, resolve } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 import { clientLabels } from '../../contract/names.js';
 import type { PartProps } from '../kube/objects.js';
@@ -183,6 +183,8 @@ export class ClientAccess {
     const spec = this.sidecar.container(sidecarOptions);
     if (workload.initContainers.some(({ name }) => name === spec.name)) return;
     this.provideConfig(workload);
+    const index = workload.initContainers.length;
+    workload.node.addValidation({ validate: () => [...sidecarPatchErrors(ApiObject.of(workload), index)] });
     const container = workload.addInitContainer({ name: spec.name, image: spec.image });
     for (const { mount, volume } of this.sidecar.mounts(sidecarOptions)) {
       container.mount(mount.mountPath, this.volumeOf(volume), { readOnly: true });
@@ -191,7 +193,8 @@ export class ClientAccess {
     // container is therefore replaced after rendering. The sidecar goes first, because init containers may need it.
     changeRenderedPod(ApiObject.of(workload), ({ spec: pod = {} }) => {
       const others = (pod.initContainers ?? []).filter(({ name }) => name !== spec.name);
-      pod.initContainers = [JSON.parse(JSON.stringify(spec)), ...others];
+      const resolved = resolve(['spec', 'template', 'spec', 'initContainers', '0'], spec, ApiObject.of(workload));
+      pod.initContainers = [JSON.parse(JSON.stringify(resolved)), ...others];
     });
     for (const [key, value] of Object.entries(this.sidecar.annotations)) workload.podMetadata.addAnnotation(key, value);
   }
@@ -276,6 +279,17 @@ const NO_WORKLOAD =
 
 const NOT_BINDABLE =
   "'bind' must be given a workload or a container. Pass a Deployment, Job or other workload from cdk8s-plus, or an ApiObject with a pod template.";
+
+/** Reports JSON patches of the sidecar's placeholder, which is the init container at `index`. They would be lost. */
+function* sidecarPatchErrors(object: ApiObject, index: number): Generator<string> {
+  // cdk8s has no public way to read an object's patches.
+  const patches: { _toJson(): { op: string; path: string } }[] = Reflect.get(object, 'patches') ?? [];
+  const sidecar = `/initContainers/${index}`;
+  for (const { op, path } of patches.map((patch) => patch._toJson())) {
+    if (!path.includes(`${sidecar}/`) && !(op !== 'add' && path.endsWith(sidecar))) continue;
+    yield `The JSON patch of ${path} cannot change the Redis sidecar. Use the options of 'sidecar', such as 'resources'. To patch your own init container, count from 0 without the sidecar.`;
+  }
+}
 
 function isWorkload(target: BindableContainer | BindableWorkload): target is BindableWorkload {
   return 'podMetadata' in Object(target);

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { externalPorts } from '../../contract/external-ports.js';
-import { type Component, type Labels, objectNames, POD_NAME_LABEL, selector } from '../../contract/names.js';
+import { type Component, type Labels, objectNames, POD_NAME_LABEL, selector, TOPOLOGY } from '../../contract/names.js';
 import {
   AGENT_PORT,
   EXTERNAL_FRONT_PORT,
@@ -45,6 +45,11 @@ export function serverServicePorts(profile: Profile, hasSeparateSentinels: boole
   return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent', 'peer'];
 }
 
+/** Selects the same pods as `selector()`. Some admission policies refuse two Services with equal selectors. */
+function secondSelector(topology: string, component: Component): Labels {
+  return { ...selector(topology, component), [TOPOLOGY]: topology };
+}
+
 export interface PodServicesProps extends PartProps {
   readonly component: Component;
   /** The names of the pods. Each gets a Service of the same name. */
@@ -77,7 +82,7 @@ export class PodServices extends Construct {
     addService(this, 'Headless', metadata(props, props.headless, props.component), {
       clusterIp: 'None',
       publishNotReadyAddresses: true,
-      selector: selector(props.topology, props.component),
+      selector: secondSelector(props.topology, props.component),
       ports,
     });
   }
@@ -114,11 +119,11 @@ export interface ClientServiceProps extends PartProps {
 export class ClientService extends TopologyService {
   constructor(scope: Construct, id: string, props: ClientServiceProps) {
     super(scope, id);
-    const { name, port, component, pods = component } = props;
+    const { topology, name, port, component, pods = component } = props;
     const { annotations, nodePort, ...options } = props.service;
     addService(this, 'Resource', metadata(props, name, component, { annotations }), {
       ...options,
-      selector: selector(props.topology, pods),
+      selector: (name === objectNames(topology).read ? secondSelector : selector)(topology, pods),
       ports: [{ ...port, nodePort }],
     });
   }
@@ -159,7 +164,7 @@ export class ExternalServices extends Construct {
         ...loadBalancer,
         // Sentinel can report a new master before the kubelet reports its pod as ready.
         publishNotReadyAddresses: true,
-        selector: { ...selector(topology, component), [POD_NAME_LABEL]: pod },
+        selector: { ...secondSelector(topology, component), [POD_NAME_LABEL]: pod },
         ports: portsOf(pod, props).map((port) => (type === 'NodePort' ? { ...port, nodePort: port.port } : port)),
       });
     }

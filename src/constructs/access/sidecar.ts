@@ -3,12 +3,13 @@ import type { Construct } from 'constructs';
 import { objectNames } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
-import { NAMESPACE_VARIABLE, resourcesSpec, variables } from '../kube/container.js';
+import { type ContainerResources, NAMESPACE_VARIABLE, resourcesSpec, variables } from '../kube/container.js';
+import { type ContainerResourceOptions, containerRules, resolveContainer } from '../kube/container-resources.js';
 import { contentHash } from '../kube/json.js';
 import { addConfigMap, metadata, type PartProps } from '../kube/objects.js';
 import { type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
 import type { PodOptions } from '../kube/pod-options.js';
-import { HAPROXY_USER, TLS_FILES } from '../kube/pod-template.js';
+import { HAPROXY_USER, TLS_FILES, withCpuLimit } from '../kube/pod-template.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import { bytes } from '../schema/quantities.js';
 import { type Profile, serverPortsOf } from '../server/profile.js';
@@ -28,6 +29,7 @@ export interface SidecarSettings {
   readonly downAfter: Duration;
   readonly images: { readonly haproxy: string };
   readonly pod: PodOptions;
+  readonly defaultCpuLimit?: string;
 }
 
 /** Options for the HAProxy sidecar in an application's pod. */
@@ -38,6 +40,12 @@ export interface SidecarOptions {
   readonly readPort?: number;
   /** The memory limit of the proxy. Each connection uses up to 40 KiB. @default Size.mebibytes(64) */
   readonly memory?: Size;
+  /**
+   * The requests and limits of the proxy, for a namespace with a LimitRange or a ResourceQuota. A memory limit that is
+   * set here overrides `memory`.
+   * @default - requests of 10m CPU and 32Mi, the limit in `memory`, and the topology's `defaultCpuLimit`
+   */
+  readonly resources?: ContainerResourceOptions;
   /**
    * The Secret with the application's client certificate (`tls.crt` and `tls.key`). Set it if `tls.clients` is
    * `required`.
@@ -111,25 +119,22 @@ export class Sidecar {
 
   container(options: SidecarOptions = {}) {
     const { port, readPort } = portsOf(options);
-    const memory = options.memory ?? DEFAULT_MEMORY;
-    const { namespace, images, pod } = this.settings;
+    const resources = resourcesOf(options);
+    const { namespace, images, pod, defaultCpuLimit } = this.settings;
     const values: Omit<SidecarVariables, 'NAMESPACE'> = {
       MASTER_PORT: String(port),
       READ_PORT: String(readPort),
-      CLIENTS: String(maxClientsOf(memory)),
+      CLIENTS: String(Math.floor((bytes(resources.limits.memory) - PROGRAM_BYTES) / CLIENT_BYTES)),
     };
     const namespaceVariable: EnvVar =
       namespace === undefined ? NAMESPACE_VARIABLE : { name: 'NAMESPACE', value: namespace };
-    return {
+    const container = {
       name: this.name,
       image: images.haproxy,
       restartPolicy: 'Always' as const,
       command: ['haproxy', '-db', '-f', `${PROXY_DIR}/sidecar.cfg`],
       env: [namespaceVariable, ...variables({ ...values })],
-      resources: resourcesSpec({
-        requests: { cpu: '5m', memory: Size.mebibytes(16) },
-        limits: { memory },
-      }),
+      resources: resourcesSpec(resources),
       securityContext: {
         ...RESTRICTED_CONTAINER,
         runAsNonRoot: true,
@@ -140,6 +145,7 @@ export class Sidecar {
       terminationMessagePolicy: 'FallbackToLogsOnError' as const,
       volumeMounts: this.mounts(options).map(({ mount }) => mount),
     };
+    return { ...container, resources: withCpuLimit(container, defaultCpuLimit).resources };
   }
 
   mounts(options: SidecarOptions = {}): { readonly mount: VolumeMount; readonly volume: SidecarVolume }[] {
@@ -198,13 +204,17 @@ export function portsOf({ port = REDIS_PORT, readPort }: SidecarOptions) {
   );
 }
 
-function maxClientsOf(memory: Size): number {
-  if (bytes(memory) < bytes(MIN_MEMORY)) {
+function resourcesOf({ memory = DEFAULT_MEMORY, resources: configured }: SidecarOptions): ContainerResources {
+  const resources = resolveContainer(configured, { cpu: '10m', memory, memoryRequest: MIN_MEMORY });
+  const limit = resources.limits.memory;
+  if (bytes(limit) < bytes(MIN_MEMORY)) {
     throw new Error(
-      `'sidecar.memory' must be at least ${MIN_MEMORY.asString()}, got ${memory.asString()}. Increase it. HAProxy itself uses up to 24 MiB.`,
+      `${limit === memory ? "'sidecar.memory'" : "The memory limit in 'sidecar.resources'"} must be at least ${MIN_MEMORY.asString()}, got ${limit.asString()}. Increase it. HAProxy itself uses up to 24 MiB.`,
     );
   }
-  return Math.floor((bytes(memory) - PROGRAM_BYTES) / CLIENT_BYTES);
+  const [violation] = containerRules(['sidecar', 'resources'], resources, configured);
+  if (violation) throw new Error(`${violation.path.join('.')}: ${violation.message}`);
+  return resources;
 }
 
 function siblingDir(folder: string): string {

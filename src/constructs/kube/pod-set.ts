@@ -44,8 +44,9 @@ const EVICTABLE_DATA = { 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-v
 
 /** The props of a StatefulSet of servers or Sentinels. */
 export interface PodSetProps extends PartProps {
-  /** The name of the StatefulSet and its PodDisruptionBudget. */
   readonly name: string;
+  /** The name of the PodDisruptionBudget. */
+  readonly budget: string;
   readonly component: Component;
   /** The name of the StatefulSet's headless Service. */
   readonly headless: string;
@@ -102,7 +103,7 @@ export class PodSet extends TopologyWorkload {
       volumeClaimTemplates: storage && [claim(storage, matchLabels)],
       persistentVolumeClaimRetentionPolicy: storage?.retention,
     });
-    addDisruptionBudget(this, props, props.name, props.component);
+    addDisruptionBudget(this, props, props.budget, props.component);
   }
 }
 

@@ -67,7 +67,7 @@ export function podTemplate(props: PodTemplateProps): PodTemplate {
     volumes: props.volumes,
   };
   const complete = withRuntime(withEphemeralStorage(withSidecarPorts(plain)), props.runtime);
-  const spec = withCpuLimit(complete, props.defaultCpuLimit);
+  const spec = mapContainers(complete, (container) => withCpuLimit(container, props.defaultCpuLimit));
   return {
     metadata: {
       labels: { ...props.labels, ...pod.labels, ...props.podLabels, ...labels(props.topology, component) },
@@ -186,13 +186,11 @@ const LOG_BYTES = 50 * MIB;
 /**
  * Sets the CPU limit of each container that has none to `limit`, or to the container's CPU request if that is higher.
  */
-function withCpuLimit(pod: PodSpec, limit: string | undefined): PodSpec {
-  if (limit === undefined) return pod;
-  return mapContainers(pod, (container) => {
-    const { requests, limits } = container.resources ?? {};
-    const cpu = limits?.cpu ?? ((amountOf(requests?.cpu) ?? 0) > (amountOf(limit) ?? 0) ? requests?.cpu : limit);
-    return { ...container, resources: { requests, limits: { ...limits, cpu: cpu ?? limit } } };
-  });
+export function withCpuLimit(container: ContainerSpec, limit: string | undefined): ContainerSpec {
+  if (limit === undefined) return container;
+  const { requests, limits } = container.resources ?? {};
+  const cpu = limits?.cpu ?? ((amountOf(requests?.cpu) ?? 0) > (amountOf(limit) ?? 0) ? requests?.cpu : limit);
+  return { ...container, resources: { requests, limits: { ...limits, cpu: cpu ?? limit } } };
 }
 
 /**

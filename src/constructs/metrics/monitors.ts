@@ -1,6 +1,6 @@
 import type { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { type Component, type Labels, objectNames, selector, TOPOLOGY } from '../../contract/names.js';
+import { COMPONENT, type Component, type Labels, objectNames, selector, TOPOLOGY } from '../../contract/names.js';
 import { addPrometheusObject, addService, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
 
 /** The kind of Prometheus Operator object that configures scraping. */
@@ -57,7 +57,8 @@ export class Monitors extends Construct {
     addService(this, `${component}-service`, service, {
       clusterIp: 'None',
       publishNotReadyAddresses: true,
-      selector: matchLabels,
+      // Some admission policies refuse a selector that another Service has.
+      selector: { [TOPOLOGY]: topology, [COMPONENT]: component },
       ports: servicePorts(endpoints),
     });
     addPrometheusObject(this, `${component}-monitor`, 'ServiceMonitor', own, {

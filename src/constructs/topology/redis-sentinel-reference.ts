@@ -29,8 +29,8 @@ import { Topology, type TopologySettings } from './settings.js';
  * The props with which an existing topology was deployed.
  *
  * Repeat the values of `namespace`, `masterName`, `clusterDomain`, `servers`, `sentinels`, `profile`, `auth`, `tls` and
- * `access`, unless they are the defaults. A sidecar also uses `failover`, `registry` and `images.haproxy`. If you set
- * `network`, synthesis checks that it admits the application's namespace.
+ * `access`, unless they are the defaults. A sidecar also uses `failover`, `registry`, `images.haproxy` and
+ * `defaultCpuLimit`. If you set `network`, synthesis checks that it admits the application's namespace.
  */
 export type RedisSentinelAttributes = RedisSentinelProps & {
   /** The name of the existing topology. */

@@ -1,5 +1,5 @@
 import VERSION from 'package:version';
-import { ApiObject, type Chart } from 'cdk8s';
+import { ApiObject, Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 import {
   formatInventory,
@@ -9,7 +9,7 @@ import {
   type InventoryEntry,
   VERSION_ANNOTATION,
 } from '../../contract/inventory.js';
-import { objectNames } from '../../contract/names.js';
+import { objectNames, TOPOLOGY } from '../../contract/names.js';
 import { clientVariables } from '../access/client-facts.js';
 import { addConfigMap, metadata } from '../kube/objects.js';
 import { holdsPrograms } from '../kube/program.js';
@@ -30,7 +30,6 @@ import {
 } from './parts/workloads.js';
 import type { RedisSentinelProps } from './props.js';
 import { type RedisSentinelAttributes, RedisSentinelReference } from './redis-sentinel-reference.js';
-import type { TopologySettings } from './settings.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';
 import { topologyWarnings } from './warnings.js';
 
@@ -171,56 +170,72 @@ export class RedisSentinel extends RedisSentinelReference {
   }
 }
 
-/** A topology in a construct tree. */
-export interface PlacedTopology extends IConstruct {
-  readonly settings: TopologySettings;
-}
-
 /** The topologies of each app, keyed by the root construct. */
-const PLACED = new WeakMap<IConstruct, PlacedTopology[]>();
+const PLACED = new WeakMap<IConstruct, RedisSentinel[]>();
 
 /**
  * Adds a validation that fails if two topologies of an app create the same StatefulSet in the same namespace. The
- * topology that is applied later would silently take over the other topology's servers and volumes.
+ * topology that is applied later would silently take over the other topology's servers and volumes. It also fails if
+ * the topology's chart has another object with the kind and name of one of the topology's.
  */
-function rejectNameCollisions(topology: PlacedTopology): void {
+function rejectNameCollisions(topology: RedisSentinel): void {
   const { root } = topology.node;
   const all = PLACED.get(root) ?? [];
   PLACED.set(root, [...all, topology]);
   topology.node.addValidation({
     // Only earlier topologies are compared, so that each collision is reported once.
-    validate: () => all.flatMap((other) => collision(other, topology)),
+    validate: () => [...all.flatMap((other) => collision(other, topology)), ...duplicatesOf(topology)],
   });
 }
 
-function collision(one: PlacedTopology, other: PlacedTopology): string[] {
+function collision(one: RedisSentinel, other: RedisSentinel): string[] {
   const { namespace } = one.settings;
   const shared = statefulSets(one).find((name) => statefulSets(other).includes(name));
   if (shared === undefined || namespace !== other.settings.namespace) return [];
   const place = namespace === undefined ? 'the same namespace' : `namespace '${namespace}'`;
   return [
-    `The topologies at ${one.node.path} and ${other.node.path} both create the StatefulSet '${shared}' in ${place}. Change the 'name' or the namespace of one of them. Otherwise, the topology that is applied last takes over the servers of the other.`,
+    `The topologies at ${one.node.path} and ${other.node.path} both create the StatefulSet '${shared}' in ${place}. If they are for different clusters, use one App for each cluster. Otherwise, change the 'name' or the namespace of a topology that is not deployed yet, because a renamed topology starts with empty volumes.`,
   ];
 }
 
-function statefulSets({ settings: { name, hasSeparateSentinels } }: PlacedTopology): string[] {
+function statefulSets({ settings: { name, hasSeparateSentinels } }: RedisSentinel): string[] {
   const { servers, sentinels } = objectNames(name);
   return hasSeparateSentinels ? [servers, sentinels] : [servers];
 }
 
+/** Returns the objects that a topology has created below itself. The user may have added others. */
+function ownObjectsOf({ node, settings }: RedisSentinel): ApiObject[] {
+  const objects = node.findAll().filter((child) => ApiObject.isApiObject(child));
+  return objects.filter(({ metadata }) => metadata.getLabel(TOPOLOGY) === settings.name);
+}
+
+function* duplicatesOf(topology: RedisSentinel): Generator<string> {
+  const [own, chart] = [ownObjectsOf(topology), Chart.of(topology)];
+  for (const other of chart.node.findAll()) {
+    if (!ApiObject.isApiObject(other) || other.chart !== chart) continue;
+    const similar = own.filter(({ kind, apiGroup }) => kind === other.kind && apiGroup === other.apiGroup);
+    // `collision` reports a second topology of the same name.
+    if (similar.length === 0 || other.metadata.getLabel(TOPOLOGY) === topology.settings.name) continue;
+    // Patches and resolvers can rename an object, unless it belongs to a topology.
+    const { name, namespace } = other.metadata.getLabel(TOPOLOGY) ? other.metadata : other.toJson().metadata;
+    if (!similar.some((one) => one.name === name && one.metadata.namespace === namespace)) continue;
+    yield `${other.node.path} and the topology both create the ${other.kind} '${name}'. Rename that object, or the topology if it is not deployed yet. Otherwise, one object overwrites the other.`;
+  }
+}
+
 /**
- * Lists every object below `scope` in the annotations of `holder`. The lists are made at synth time, so they include
- * objects that are added later.
+ * Lists a topology's objects in the annotations of `holder`. The lists are made at synth time, so they include objects
+ * that are added later.
  *
  * Jobs and immutable ConfigMaps have a list of their own, because `cdkrs status` must not require them. A finished Job
  * may be deleted, and a ConfigMap is needed only if a pod template mounts it.
  * @param objects the topology's own objects, of which some may have been moved to another chart
  */
-function addInventory(scope: Construct, holder: ApiObject, objects: readonly ApiObject[]): void {
+function addInventory(scope: RedisSentinel, holder: ApiObject, objects: readonly ApiObject[]): void {
   const moved = () => objects.filter(({ node }) => !node.scopes.includes(scope));
   const isHashed = ({ kind, name }: ApiObject) => kind === 'Job' || (kind === 'ConfigMap' && HASH_SUFFIX.test(name));
   const entries = (hashed: boolean) =>
-    [...scope.node.findAll().filter((child) => ApiObject.isApiObject(child)), ...moved()]
+    [...ownObjectsOf(scope), ...moved()]
       .filter((object) => object.metadata.namespace === holder.metadata.namespace && isHashed(object) === hashed)
       .map(({ kind, apiGroup, name }) => ({ kind, group: apiGroup === 'core' ? undefined : apiGroup, name }));
   // The order must depend neither on the chart that has a ConfigMap, nor on the hashes, which differ in a Helm template.

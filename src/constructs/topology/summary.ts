@@ -80,6 +80,7 @@ function reducedTopology(settings: TopologySettings) {
       switchOverOnSlowDisk: settings.switchOverOnSlowDisk,
       pollPeriods: { info: text(pollPeriods.info), ask: text(pollPeriods.ask), ping: text(pollPeriods.ping) },
     },
+    defaultCpuLimit: settings.defaultCpuLimit,
     images: { haproxy: settings.images.haproxy },
     pod: {
       terminationGracePeriod: `${settings.grace}s`,

@@ -52,7 +52,7 @@ describe('the Services', () => {
       ports: [{ name: 'redis', port: 6379, targetPort: 'master', appProtocol: 'tcp' }],
     });
     expect(manifest.one('Service', 'cache-read').spec).toEqual({
-      selector,
+      selector: { ...selector, 'cdk8s-redis-sentinel/topology': 'cache' },
       ports: [{ name: 'redis', port: 6379, targetPort: 'read', appProtocol: 'tcp' }],
     });
     expect(manifest.cache).toMatchObject({ masterAddress: 'cache-master:6379', readAddress: 'cache-read:6379' });
@@ -239,7 +239,7 @@ describe('the NetworkPolicies', () => {
   const ports = (...numbers: number[]) => numbers.map((port) => ({ protocol: 'TCP', port }));
 
   test('allow the proxies to reach servers and agents, but not Sentinels', () => {
-    const { ingress } = policy('cache');
+    const { ingress } = policy('cache-servers');
     const open = ingress.filter(({ from }: PlainObject) => JSON.stringify(from).includes('"proxy"'));
     expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 8380));
   });
@@ -247,7 +247,7 @@ describe('the NetworkPolicies', () => {
   test("admit clients and metrics scrapers to the proxies, and restrict the proxies' egress", () => {
     const network = Network.clients({ namespaces: ['shop'], metrics: { namespaces: ['monitoring'] } });
     const { ingress, egress, podSelector } = policy('cache-proxy', { ...BOTH, network });
-    const toServers = policy('cache', { ...BOTH, network }).ingress[0].from;
+    const toServers = policy('cache-servers', { ...BOTH, network }).ingress[0].from;
     expect(podSelector).toEqual(proxies.podSelector);
     expect(ingress[0].ports).toEqual(ports(8402, 8403));
     // The members are admitted for the connection tests of `status`.

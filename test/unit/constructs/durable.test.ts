@@ -19,7 +19,7 @@ function reached(applied: Synthesized, pods: Synthesized, servicePort: number): 
   const target = resolve(pods, targetPort);
   const [label] = Object.keys(applied.cache.clientLabels) as [string];
   const allowed = applied
-    .one('NetworkPolicy', 'cache')
+    .one('NetworkPolicy', 'cache-servers')
     .spec.ingress.filter(({ from }: PlainObject) =>
       from.some((peer: PlainObject) => peer.podSelector?.matchLabels[label]),
     )

@@ -105,7 +105,7 @@ describe('a topology that sets every prop', () => {
   });
 
   test('admits clients from the given namespaces', () => {
-    const [{ from }] = manifest.one('NetworkPolicy', 'every').spec.ingress;
+    const [{ from }] = manifest.one('NetworkPolicy', 'every-servers').spec.ingress;
     expect(from.at(-1)).toEqual({ ipBlock: { cidr: '10.0.0.0/8' } });
     expect(from.at(-2)).toEqual({
       namespaceSelector: {
@@ -214,7 +214,7 @@ describe('a topology that sets every prop', () => {
   });
 
   test('admits metrics scrapers to agents and exporters, and limits DNS to kube-dns', () => {
-    const { ingress, egress } = manifest.one('NetworkPolicy', 'every').spec;
+    const { ingress, egress } = manifest.one('NetworkPolicy', 'every-servers').spec;
     expect(ingress[2].ports).toEqual([{ protocol: 'TCP', port: 8379 }]);
     expect(ingress[2].from.at(-1).namespaceSelector.matchExpressions[0].values).toEqual(['monitoring']);
     expect(ingress.at(-1)).toEqual({ from: [ingress[2].from.at(-1)], ports: [{ protocol: 'TCP', port: 9121 }] });

@@ -64,7 +64,7 @@ describe('access.external', () => {
   });
 
   test('allows the clients to reach the front', () => {
-    const { ingress } = synth(EXPOSED).one('NetworkPolicy', 'cache').spec;
+    const { ingress } = synth(EXPOSED).one('NetworkPolicy', 'cache-servers').spec;
     const rule = ingress.find(({ ports }: PlainObject) => ports.some(({ port }: PlainObject) => port === 26381));
     expect(rule.from).toContainEqual({ ipBlock: { cidr: '10.0.0.0/8' } });
   });

@@ -110,8 +110,8 @@ describe('synthesis refuses', () => {
     ['Service cache-0', 'spec.type', add('/spec/type', 'ExternalName')],
     ['Service cache-0', 'across nodes', add('/spec/internalTrafficPolicy', 'Local')],
     ['Service cache-master', 'spec.ports', replace('/spec/ports/0/port', 1)],
-    ['PodDisruptionBudget cache', 'one pod at a time', replace('/spec/maxUnavailable', 2)],
-    ['NetworkPolicy cache', "Set 'network'", replace('/spec/ingress', [])],
+    ['PodDisruptionBudget cache-servers', 'one pod at a time', replace('/spec/maxUnavailable', 2)],
+    ['NetworkPolicy cache-servers', "Set 'network'", replace('/spec/ingress', [])],
     ['Deployment cache-mover', 'one pod at a time', replace('/spec/replicas', 2)],
     ['CronJob cache-backup', 'no longer has', remove(`/spec/jobTemplate${POD}/initContainers`)],
     ['ConfigMap cache-config', "'quorum'", replace('/data/sentinel.conf', '')],
@@ -164,7 +164,7 @@ test('synthesis accepts harmless changes', () => {
   );
   expect(one('StatefulSet', 'cache').spec.template.spec.initContainers[0]).toEqual(OWN);
   expect(() => patched('Deployment cache-proxy', remove('/spec/replicas'))).not.toThrow();
-  expect(() => patched('NetworkPolicy cache', add('/spec/ingress/-', { ports: [{ port: 80 }] }))).not.toThrow();
+  expect(() => patched('NetworkPolicy cache-servers', add('/spec/ingress/-', { ports: [{ port: 80 }] }))).not.toThrow();
   expect(() => synth({}, (cache) => cache.node.tryRemoveChild('NetworkPolicy'))).not.toThrow();
 });
 

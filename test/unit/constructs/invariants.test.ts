@@ -26,6 +26,11 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
+  test('only the StatefulSet has the plain name, which the application may have too', () => {
+    const plain = objects.filter(({ metadata }) => metadata.name === (props.name ?? 'cache'));
+    expect(plain.map(({ kind }) => kind)).toEqual(['StatefulSet']);
+  });
+
   test('objects are ordered ConfigMaps, Services, workloads, NetworkPolicies, verification Job', () => {
     const kinds = objects.map(({ kind }) => kind);
     const inOrder = ['ConfigMap', 'Service', 'StatefulSet', 'Deployment', 'NetworkPolicy'];
@@ -55,7 +60,8 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       expect(pods.filter((pod) => matches(set.spec.selector.matchLabels, pod))).toEqual([set.spec.template]);
     }
     for (const { spec, metadata } of all('PodDisruptionBudget')) {
-      const set = [...all('StatefulSet'), ...all('Deployment')].find((each) => each.metadata.name === metadata.name);
+      const name = metadata.name.replace(/-servers$/, '');
+      const set = [...all('StatefulSet'), ...all('Deployment')].find((each) => each.metadata.name === name);
       expect(matches(spec.selector.matchLabels, set.spec.template)).toBe(true);
       expect(spec.maxUnavailable).toBe(1);
       expect(spec.unhealthyPodEvictionPolicy).toBe('AlwaysAllow');

@@ -24,7 +24,7 @@ describe('the names of objects', () => {
   // These names must not change. A renamed StatefulSet orphans its volumes, and a renamed Service gets a new address.
   test('are stable with Sentinels in the server pods', () => {
     expect(identities(synth())).toEqual([
-      'ServiceAccount cache',
+      'ServiceAccount cache-servers',
       'ConfigMap cache-config-<hash>',
       'ConfigMap cache-agent-<hash>',
       'Service cache-0',
@@ -34,15 +34,15 @@ describe('the names of objects', () => {
       'Service cache-sentinel',
       'ConfigMap cache-client',
       'StatefulSet cache',
-      'PodDisruptionBudget cache',
-      'NetworkPolicy cache',
+      'PodDisruptionBudget cache-servers',
+      'NetworkPolicy cache-servers',
     ]);
   });
 
   test('are stable with separate Sentinels and a generated password', () => {
     const props = { sentinels: Sentinels.separate({ count: 3 }), auth: Auth.generated() };
     expect(identities(synth(props))).toEqual([
-      'ServiceAccount cache',
+      'ServiceAccount cache-servers',
       'ConfigMap cache-config-<hash>',
       'ConfigMap cache-agent-<hash>',
       'ServiceAccount cache-auth',
@@ -61,10 +61,10 @@ describe('the names of objects', () => {
       'Service cache-sentinel',
       'ConfigMap cache-client',
       'StatefulSet cache',
-      'PodDisruptionBudget cache',
+      'PodDisruptionBudget cache-servers',
       'StatefulSet cache-sentinel',
       'PodDisruptionBudget cache-sentinel',
-      'NetworkPolicy cache',
+      'NetworkPolicy cache-servers',
       'NetworkPolicy cache-auth',
     ]);
   });
@@ -114,7 +114,8 @@ describe('the labels', () => {
         'app.kubernetes.io/managed-by': 'cdk8s-redis-sentinel',
         'cdk8s-redis-sentinel/topology': 'cache',
       });
-      expect(manifest.one('PodDisruptionBudget', name).spec.selector).toEqual({ matchLabels: of(component) });
+      const budget = component === 'server' ? 'cache-servers' : name;
+      expect(manifest.one('PodDisruptionBudget', budget).spec.selector).toEqual({ matchLabels: of(component) });
     }
     expect(manifest.one('Service', 'cache-1').spec.selector).toEqual({
       ...of('server'),
@@ -345,7 +346,7 @@ describe('the NetworkPolicy', () => {
   test('admits the verification Job as a client', () => {
     const { one } = synth({ verification: true });
     expect(one('Job').spec.template.metadata.labels).toMatchObject(
-      one('NetworkPolicy', 'cache').spec.ingress[0].from[1].podSelector.matchLabels,
+      one('NetworkPolicy', 'cache-servers').spec.ingress[0].from[1].podSelector.matchLabels,
     );
   });
 

@@ -31,7 +31,7 @@ test.each<[string, RedisSentinelProps, string | undefined]>([
 
 test('the NetworkPolicies connect the members with a feeder in both directions, and with no client', () => {
   const { one } = synth({ migrateFrom: OTHER, verification: {} });
-  const members = one('NetworkPolicy', 'cache').spec;
+  const members = one('NetworkPolicy', 'cache-servers').spec;
   expect(allowed(members.ingress, AGENT_PORT)).toEqual([
     'server',
     'sentinel',
@@ -47,7 +47,7 @@ test('the NetworkPolicies connect the members with a feeder in both directions, 
 });
 
 test('without a feeder, only the members and the verification reach the agents', () => {
-  const { ingress, egress } = synth().one('NetworkPolicy', 'cache').spec;
+  const { ingress, egress } = synth().one('NetworkPolicy', 'cache-servers').spec;
   expect(allowed(ingress, AGENT_PORT)).toEqual(['server', 'sentinel', 'verification']);
   expect(allowed(egress, FEED_PORT)).toEqual([]);
 });

@@ -1,10 +1,10 @@
-import { App, Chart, Size } from 'cdk8s';
+import { ApiObject, App, Chart, JsonPatch, type ResolutionContext, Size } from 'cdk8s';
 import { Container, Deployment, Job } from 'cdk8s-plus-27';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../../src/cli/client/run.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { Auth, Network, RedisSentinel, Tls } from '../../../src/index.js';
+import { Auth, Network, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
@@ -175,9 +175,89 @@ test('client --format sidecar prints the same container, volumes and ConfigMap',
   expect(config.data).toEqual(made?.data);
 });
 
+describe("the sidecar's resources", () => {
+  const proxyOf = (props: RedisSentinelProps, sidecar: SidecarOptions) => {
+    const { chart, cache } = setup(props);
+    cache.bind(deployment(chart), { sidecar });
+    return podOf(chart).proxy;
+  };
+
+  test('meet the minimums of a common LimitRange, and have no CPU limit', () => {
+    expect(proxyOf({}, {}).resources).toEqual({ requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '64Mi' } });
+  });
+
+  test("have the topology's default CPU limit, also as printed for Helm", () => {
+    expect(proxyOf({ defaultCpuLimit: '1' }, {}).resources.limits.cpu).toBe('1');
+    const [values] = parseAllDocuments(sidecarText(setup({ defaultCpuLimit: '1' }).cache.settings));
+    expect(values?.toJS().extraInitContainers[0].resources.limits.cpu).toBe('1');
+  });
+
+  test('accept a CPU amount that JavaScript passes as a number', () => {
+    expect(proxyOf({ defaultCpuLimit: 1 as never }, { resources: { cpu: 0.5 as never } }).resources).toMatchObject({
+      requests: { cpu: '0.5' },
+      limits: { cpu: '1' },
+    });
+  });
+
+  test('can be set, and the memory limit determines the number of clients', () => {
+    const resources = { requests: { cpu: '50m' }, limits: { cpu: '2', memory: Size.mebibytes(104) } };
+    const proxy = proxyOf({ defaultCpuLimit: '1' }, { resources });
+    expect(proxy.resources).toEqual({
+      requests: { cpu: '50m', memory: '104Mi' },
+      limits: { cpu: '2', memory: '104Mi' },
+    });
+    expect(proxy.env).toContainEqual({ name: 'CLIENTS', value: '2048' });
+  });
+
+  test.each([
+    [{ memory: Size.mebibytes(16) }, "The memory limit in 'sidecar.resources' must be at least 32Mi"],
+    [{ cpu: 'much' }, "sidecar.resources.cpu: 'cpu' must be a CPU quantity"],
+    [{ requests: { cpu: '2' }, limits: { cpu: '1' } }, "'requests' must not exceed 'limits'"],
+  ])('are validated: %#', (resources, message) => {
+    expect(() => proxyOf({}, { resources })).toThrow(message);
+  });
+});
+
+test("the app's resolvers apply to the sidecar", () => {
+  const resolve = (context: ResolutionContext) => {
+    if (context.key.at(-1) !== 'image' || !context.value.startsWith('docker.io')) return;
+    context.replaceValue(context.value.replace('docker.io', 'mirror.example'));
+  };
+  const chart = new Chart(new App({ resolvers: [{ resolve }] }), 'chart');
+  new RedisSentinel(chart, 'cache').bind(deployment(chart), { sidecar: true });
+  expect(podOf(chart).proxy.image).toMatch(/^mirror.example\/library\/haproxy/);
+});
+
+describe('a JSON patch of a workload with a sidecar', () => {
+  const INIT = '/spec/template/spec/initContainers';
+  const patched = (patch: JsonPatch, initContainers: { name: string; image: string }[] = []) => {
+    const { chart, cache } = setup();
+    const shop = new Deployment(chart, 'shop', { initContainers, containers: [{ image: IMAGE }] });
+    cache.bind(shop, { sidecar: true });
+    ApiObject.of(shop).addJsonPatch(patch);
+    return podOf(chart).pod.initContainers;
+  };
+
+  test.each([
+    JsonPatch.add(`${INIT}/0/resources/requests/cpu`, '50m'),
+    JsonPatch.replace(`${INIT}/0/image`, IMAGE),
+    JsonPatch.remove(`${INIT}/0`),
+    JsonPatch.replace(`${INIT}/0`, { name: 'cache-proxy', image: IMAGE }),
+  ])('is refused if it changes the sidecar: %#', (patch) => {
+    expect(() => patched(patch)).toThrow("cannot change the Redis sidecar. Use the options of 'sidecar'");
+  });
+
+  test("is kept if it adds or changes the application's init container", () => {
+    const own = { name: 'migrate', image: 'other' };
+    const expected = [{ name: 'cache-proxy' }, own];
+    expect(patched(JsonPatch.add(`${INIT}/0`, own))).toMatchObject(expected);
+    expect(patched(JsonPatch.replace(`${INIT}/0/image`, 'other'), [{ ...own, image: IMAGE }])).toMatchObject(expected);
+  });
+});
+
 test("clients can reach the agents' role port, but no other agent port", () => {
   const { chart } = setup();
-  const policy = objects(chart, 'NetworkPolicy').find(({ metadata }) => metadata.name === 'cache');
+  const policy = objects(chart, 'NetworkPolicy').find(({ metadata }) => metadata.name === 'cache-servers');
   const ports = policy?.spec.ingress
     .filter(({ from }: PlainObject) => JSON.stringify(from).includes('client-cache'))
     .flatMap((rule: PlainObject) => rule.ports.map(({ port }: PlainObject) => port));

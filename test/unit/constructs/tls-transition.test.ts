@@ -25,7 +25,7 @@ function made(transition?: TlsTransition) {
     client: manifest.one('ConfigMap', 'cache-client').data,
     sentinelConf: manifest.config.data['sentinel.conf'],
     services: manifest.all('Service'),
-    policy: manifest.one('NetworkPolicy', 'cache'),
+    policy: manifest.one('NetworkPolicy', 'cache-servers'),
   };
 }
 

@@ -52,7 +52,7 @@ test('the children have names, ports and selectors, and work in the RBAC rules o
   expect(one('Role').rules).toMatchObject([
     { apiGroups: ['apps'], resources: ['statefulsets'], resourceNames: ['cache'] },
     { apiGroups: [''], resources: ['services'], resourceNames: ['cache-sentinel'] },
-    { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], resourceNames: ['cache'] },
+    { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], resourceNames: ['cache-servers'] },
   ]);
 });
 

@@ -34,6 +34,7 @@ export function addServers(context: TopologyContext, mounts: Mounts): PodSet {
   return new PodSet(scope, 'Servers', {
     ...memberPod(context, mounts, settings.hasSeparateSentinels ? 'server' : 'server sentinel'),
     name: names.servers,
+    budget: names.serverBudget,
     component: 'server',
     headless: names.serversHeadless,
     replicas: settings.stopped ? 0 : settings.servers,
@@ -55,6 +56,7 @@ export function addSentinels(context: TopologyContext, mounts: Mounts): PodSet |
   return new PodSet(scope, 'Sentinels', {
     ...memberPod(context, mounts, 'sentinel'),
     name: names.sentinels,
+    budget: names.sentinels,
     component: 'sentinel',
     headless: names.sentinelsHeadless,
     replicas: settings.stopped ? 0 : settings.sentinels,

@@ -1,5 +1,6 @@
 import { firstPlaceholder } from '../../../contract/config-template.js';
 import { supportedSince, supports } from '../../../contract/engine/directives.js';
+import { millicores } from '../../kube/container-resources.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
 import { bytes, size, sizeText } from '../../schema/quantities.js';
@@ -42,14 +43,7 @@ import {
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
-import {
-  type BacklogProps,
-  backlogBytes,
-  backlogKeys,
-  backlogRules,
-  millicores,
-  type ResourceSettings,
-} from './resources.js';
+import { type BacklogProps, backlogBytes, backlogKeys, backlogRules, type ResourceSettings } from './resources.js';
 
 /** The props for the Redis configuration. */
 export interface RedisProps extends BacklogProps {

@@ -1,17 +1,11 @@
 import { proxyMaxClients } from '../../access/proxies.js';
 import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../agent/sentinel-memory.js';
 import { MIN_GATEWAY_MEMORY } from '../../gateway/gateway-container.js';
-import type { ContainerResources } from '../../kube/container.js';
+import { containerRules, millicores } from '../../kube/container-resources.js';
 import { bytes, MIB, sizeText } from '../../schema/quantities.js';
 import { atLeast, type Violation } from '../../schema/violation.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
-import {
-  type ContainerResourceOptions,
-  millicores,
-  type ResourceOptions,
-  type ResourceProps,
-  type ResourceSettings,
-} from './resources.js';
+import type { ResourceOptions, ResourceProps, ResourceSettings } from './resources.js';
 
 /**
  * The smallest memory limit of a Node.js container, in bytes. It covers 45 MiB for Node.js itself, plus twice the heap
@@ -83,7 +77,7 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
     };
   }
   for (const container of Object.keys(resources) as (keyof ResourceOptions)[]) {
-    yield* containerRules(container, resources[container], props.resources?.[container]);
+    yield* containerRules(['resources', container], resources[container], props.resources?.[container]);
   }
 }
 
@@ -93,46 +87,4 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
  */
 function withThousandsSeparators(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
-}
-
-function* containerRules(
-  container: keyof ResourceOptions,
-  { requests, limits }: ContainerResources,
-  configured: ContainerResourceOptions = {},
-): Generator<Violation> {
-  const path = ['resources', container];
-  for (const [where, amount] of [
-    [configured.cpu === undefined ? ['requests', 'cpu'] : ['cpu'], requests.cpu],
-    [['limits', 'cpu'], limits.cpu],
-  ] as const) {
-    if (amount === undefined || millicores(amount) > 0) continue;
-    yield {
-      path: [...path, ...where],
-      message: `'cpu' must be a CPU quantity above 0, got '${amount}'. Use a value such as 100m or 0.5, or remove it to use the default.`,
-    };
-  }
-  for (const [short, long] of [
-    ['cpu', configured.requests?.cpu],
-    ['memory', configured.limits?.memory],
-    ['memory', configured.requests?.memory],
-  ] as const) {
-    if (configured[short] === undefined || long === undefined) continue;
-    yield {
-      path: [...path, short],
-      message: `'resources.${container}.${short}' must not be combined with a ${short} value in 'requests' or 'limits'. Remove the shorthand '${short}'.`,
-    };
-  }
-  if (limits.cpu !== undefined && millicores(requests.cpu) > millicores(limits.cpu)) {
-    yield requestAboveLimit([...path, 'limits', 'cpu'], requests.cpu, limits.cpu);
-  }
-  if (bytes(requests.memory) > bytes(limits.memory)) {
-    yield requestAboveLimit([...path, 'requests', 'memory'], requests.memory.asString(), limits.memory.asString());
-  }
-}
-
-function requestAboveLimit(path: string[], request: string, limit: string): Violation {
-  return {
-    path,
-    message: `'requests' must not exceed 'limits', got ${request} and ${limit}. Increase the limit, or reduce the request.`,
-  };
 }

@@ -1,51 +1,17 @@
 import { Size } from 'cdk8s';
 import type { ContainerResources } from '../../kube/container.js';
+import {
+  type ContainerResourceOptions,
+  type CpuAmount,
+  cpuText,
+  type ResourceAmounts,
+  resolveContainer,
+} from '../../kube/container-resources.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { bytes, cpu, MIB, size, sizeText } from '../../schema/quantities.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import { type BudgetOptions, largestBacklog, memoryBudget, memoryForData } from '../../server/memory-budget.js';
 import type { TlsProps } from './tls.js';
-
-/** An amount of CPU from cdk8s-plus, such as `Cpu.millis(500)`. */
-export interface CpuAmount {
-  /** The amount as a Kubernetes quantity, such as `500m`. */
-  readonly amount: string;
-}
-
-/** Amounts of CPU and memory. */
-export interface ResourceAmounts {
-  /**
-   * An amount of CPU, such as `100m` or `1`. In TypeScript, a cdk8s-plus `Cpu` also works.
-   * @default - see `requests` and `limits`
-   */
-  readonly cpu?: string | CpuAmount;
-  /** An amount of memory. @default - see `requests` and `limits` */
-  readonly memory?: Size;
-}
-
-/** The resource requests and limits of a container. */
-export interface ContainerResourceOptions extends ResourceAmounts {
-  /** The CPU request. Shorthand for `requests.cpu`. @default - the container's default */
-  readonly cpu?: string | CpuAmount;
-  /** The memory request and limit, set to the same value. @default - the container's default */
-  readonly memory?: Size;
-  /**
-   * The container's resource requests.
-   * @default - the container's defaults. If you set a memory limit, the memory request equals it
-   */
-  readonly requests?: ResourceAmounts;
-  /**
-   * The container's resource limits. Avoid CPU limits: a throttled Sentinel can mark a healthy master as down.
-   * @default - the container's default memory, and no CPU limit
-   */
-  readonly limits?: ResourceAmounts;
-  /**
-   * The request and limit of the container's ephemeral storage. The pod is evicted if it exceeds the sum of its
-   * containers' limits.
-   * @default - none. One container gets the size of any disk-backed `emptyDir` volumes, plus 50Mi per container
-   */
-  readonly ephemeralStorage?: Size;
-}
 
 /** The resources of each kind of container. */
 export interface ResourceOptions {
@@ -216,37 +182,6 @@ export function resolveResources(props: ResourceProps & BacklogProps & TlsProps)
       mover: resolveContainer(resources.mover, DATA_COPY_DEFAULTS),
     },
   };
-}
-
-function resolveContainer(
-  { cpu, memory, requests = {}, limits = {}, ephemeralStorage }: ContainerResourceOptions = {},
-  byDefault: { readonly cpu: string; readonly memory: Size; readonly memoryRequest?: Size },
-): ContainerResources {
-  const cpuLimit = cpuText(limits.cpu);
-  // A request above the default limit raises the limit.
-  const limit = limits.memory ?? memory ?? larger(byDefault.memory, requests.memory);
-  const defaultRequest = (limits.memory ?? memory) ? limit : (byDefault.memoryRequest ?? limit);
-  const defaultCpu =
-    cpuLimit !== undefined && millicores(cpuLimit) < millicores(byDefault.cpu) ? cpuLimit : byDefault.cpu;
-  return {
-    requests: { cpu: cpuText(requests.cpu) ?? cpuText(cpu) ?? defaultCpu, memory: requests.memory ?? defaultRequest },
-    limits: { cpu: cpuLimit, memory: limit },
-    ephemeralStorage,
-  };
-}
-
-function cpuText(cpu: string | CpuAmount | undefined): string | undefined {
-  return typeof cpu === 'object' ? cpu.amount : cpu;
-}
-
-function larger(one: Size, other: Size | undefined): Size {
-  return other !== undefined && bytes(other) > bytes(one) ? other : one;
-}
-
-/** Converts a CPU quantity to millicores. Returns NaN if it is invalid. */
-export function millicores(cpu: string): number {
-  if (!/^([1-9]\d*m|\d+(\.\d{1,3})?)$/.test(cpu)) return Number.NaN;
-  return cpu.endsWith('m') ? Number.parseInt(cpu, 10) : Number(cpu) * 1000;
 }
 
 /** The prop that sizes the servers by their data. */

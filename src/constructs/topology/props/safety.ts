@@ -91,7 +91,7 @@ export function* writeSafetyRules(
     const alternative = isTooFew ? '' : `, or set '${isChosen ? allowed : `writeSafety: { ${allowed} }`}'`;
     yield {
       path: isChosen ? ['writeSafety', 'minReplicasToWrite'] : ['servers'],
-      message: `'minReplicasToWrite' must be at most ${servers - 2} with ${servers} servers, got ${replicas}${isChosen ? '' : ` from the ${settings.profile.values.name} profile`}. Use at least ${replicas + 2} servers${alternative}. Otherwise, the loss of one server stops all writes.`,
+      message: `'minReplicasToWrite' must be at most ${servers - 2} with ${servers} servers, got ${replicas}${isChosen ? '' : ` from the ${settings.profile.values.name} profile`}. Use at least ${serversFor(replicas, settings)} servers${alternative}. Otherwise, the loss of one server stops all writes.`,
     };
   }
   if (replicas === 0 && props.writeSafety?.maxLag !== undefined) {
@@ -117,6 +117,11 @@ export function* writeSafetyRules(
       message: `'maxLag' must be whole seconds and at least 1 s, got ${seconds(maxLag)} s. Use a value such as 2s. Replicas acknowledge once per second.`,
     };
   }
+}
+
+/** Returns the fewest servers that have `replicas` after one loss. With a Sentinel in each pod, the number is odd. */
+function serversFor(replicas: number, { hasSeparateSentinels }: MemberSettings): number {
+  return replicas + (hasSeparateSentinels || replicas % 2 === 1 ? 2 : 3);
 }
 
 /** Rejects settings that would break the guarantee of the strict or durable profile. */

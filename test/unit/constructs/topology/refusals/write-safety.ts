@@ -11,7 +11,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     fault: 'a replica minimum at which losing one server stops all writes',
     props: { writeSafety: { minReplicasToWrite: 2 } },
     path: ['writeSafety', 'minReplicasToWrite'],
-    message: /at most 1 with 3 servers, got 2\. Use at least 4 servers.* the loss of one server stops all writes/,
+    message: /at most 1 with 3 servers, got 2\. Use at least 5 servers.* the loss of one server stops all writes/,
   },
   {
     fault: 'two servers under a profile that waits for a replica',
