@@ -12,8 +12,8 @@
 //   than plain Sentinel in a workload.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { canEnforceLimits } from '../../src/cli/rehearse/cgroup.js';
 import { filled } from '../../test/e2e/faults/report.js';
+import { canEnforceLimits } from '../../test/support/cgroups.js';
 import { canRunMachines } from '../../test/support/machines/machines.js';
 import { ignoreSubscriptionTimeouts } from './clients/connect.js';
 import { measureIdle, measureThroughput } from './costs.js';

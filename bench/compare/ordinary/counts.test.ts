@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { canEnforceLimits } from '../../../src/cli/rehearse/cgroup.js';
+import { canEnforceLimits } from '../../../test/support/cgroups.js';
 import { runWorkloads } from './part.js';
 import type { WorkloadTrial } from './table.js';
 

@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const ROOT = '/sys/fs/cgroup';
@@ -16,16 +16,6 @@ export interface ContainerLimits {
 }
 
 type Controller = 'memory' | 'cpu';
-
-/** Whether this process may create cgroups with memory and CPU limits. That usually needs root. */
-export function canEnforceLimits(): boolean {
-  try {
-    for (const controller of ['memory', 'cpu'] as const) accessSync(parentFor(controller), constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** The cgroup of one emulated container, in which the kernel throttles and OOM-kills processes as on a node. */
 export class Cgroup {
@@ -97,7 +87,7 @@ function isUnified(): boolean {
  * Returns the folder for new cgroups. In cgroup v1, it is this process's own cgroup, whose limits then still apply. In
  * v2, a cgroup with processes cannot pass on its controllers, so it is the nearest ancestor that does.
  */
-function parentFor(controller: Controller): string {
+export function parentFor(controller: Controller): string {
   const entries = readFileSync('/proc/self/cgroup', 'utf8')
     .split('\n')
     .map((line) => line.split(':'));

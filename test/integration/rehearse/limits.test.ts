@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { canEnforceLimits } from '../../../src/cli/rehearse/cgroup.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { canEnforceLimits } from '../../support/cgroups.js';
 import { closeAfterTest } from '../../support/test-cleanup.js';
 import { type Fixture, manifest } from './fixture.js';
 
