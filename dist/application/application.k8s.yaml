@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application
+  name: application-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -427,6 +427,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: application
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: application
 ---
 apiVersion: v1
 kind: Service
@@ -477,13 +478,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-b17a1ce3
-      ConfigMap/application-agent-8a651ad3
-      ConfigMap/application-agent-80ed3ea6
+      ConfigMap/application-agent-356c9c83
+      ConfigMap/application-agent-f4252323
+      ConfigMap/application-agent-cf64ec96
       ConfigMap/application-config-1d16edc0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/application
+      ServiceAccount/application-servers
       Service/application-0
       Service/application-1
       Service/application-2
@@ -491,8 +492,8 @@ metadata:
       Service/application-sentinel
       ConfigMap/application-client
       StatefulSet.apps/application
-      PodDisruptionBudget.policy/application
-      NetworkPolicy.networking.k8s.io/application
+      PodDisruptionBudget.policy/application-servers
+      NetworkPolicy.networking.k8s.io/application-servers
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -837,7 +838,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: application
+      serviceAccountName: application-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -855,11 +856,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-b17a1ce3
+                  name: application-agent-356c9c83
               - configMap:
-                  name: application-agent-8a651ad3
+                  name: application-agent-f4252323
               - configMap:
-                  name: application-agent-80ed3ea6
+                  name: application-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -899,7 +900,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application
+  name: application-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -917,7 +918,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application
+  name: application-servers
 spec:
   egress:
     - ports:

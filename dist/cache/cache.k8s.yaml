@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache
+  name: cache-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -558,6 +558,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: cache
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
 ---
 apiVersion: v1
 kind: Service
@@ -608,18 +609,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-b17a1ce3
-      ConfigMap/cache-agent-8a651ad3
-      ConfigMap/cache-agent-80ed3ea6
+      ConfigMap/cache-agent-356c9c83
+      ConfigMap/cache-agent-f4252323
+      ConfigMap/cache-agent-cf64ec96
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-6585436f
-      ConfigMap/cache-verify-65a0d37d
-      ConfigMap/cache-verify-efe8a775
+      ConfigMap/cache-verify-2d674fce
+      ConfigMap/cache-verify-cfc29315
       Job.batch/cache-auth-09a467c1
-      Job.batch/cache-verify-701012da
+      Job.batch/cache-verify-e83ae26c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/cache
+      ServiceAccount/cache-servers
       ServiceAccount/cache-auth
       Role.rbac.authorization.k8s.io/cache-auth
       RoleBinding.rbac.authorization.k8s.io/cache-auth
@@ -630,8 +631,8 @@ metadata:
       Service/cache-sentinel
       ConfigMap/cache-client
       StatefulSet.apps/cache
-      PodDisruptionBudget.policy/cache
-      NetworkPolicy.networking.k8s.io/cache
+      PodDisruptionBudget.policy/cache-servers
+      NetworkPolicy.networking.k8s.io/cache-servers
       NetworkPolicy.networking.k8s.io/cache-auth
       NetworkPolicy.networking.k8s.io/cache-verify
     cdk8s-redis-sentinel/summary: |-
@@ -977,7 +978,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: cache
+      serviceAccountName: cache-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -995,11 +996,11 @@ spec:
               - configMap:
                   name: cache-config-6585436f
               - configMap:
-                  name: cache-agent-b17a1ce3
+                  name: cache-agent-356c9c83
               - configMap:
-                  name: cache-agent-8a651ad3
+                  name: cache-agent-f4252323
               - configMap:
-                  name: cache-agent-80ed3ea6
+                  name: cache-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1027,7 +1028,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache
+  name: cache-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1045,7 +1046,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache
+  name: cache-servers
 spec:
   egress:
     - ports:
@@ -1254,7 +1255,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-701012da
+  name: cache-verify-e83ae26c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1267,7 +1268,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-f38ffea5
+        cdk8s-redis-sentinel/verifies: cache-ddf17d0b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1348,9 +1349,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-65a0d37d
+                  name: cache-verify-2d674fce
               - configMap:
-                  name: cache-verify-efe8a775
+                  name: cache-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

@@ -12,216 +12,216 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-b17a1ce3
+  name: cache-agent-356c9c83
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 0c245909, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 12fe0aeb, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var $w=require("node:fs");var Es=require("node:fs"),Cl=require("node:path");var ou={proposed:[]};function x(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=x(e)}function Pn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var Bw=require("node:fs");var As=require("node:fs"),Dl=require("node:path");var au={proposed:[]};function x(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=x(e)}function Pn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=Pn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Uw=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
-    i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
-    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Cs(t,e){let n=[
+    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=Pn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Vw=1e3,F=1500,fe=5e3,gt=1e3;function L(t,e,n){let r=[];for(let[l,p]of t.sentinels){let f=l===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(l=>l.epoch)),o=r.filter(l=>l.epoch===s),
+    i=o.filter(l=>!l.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(l=>l.master===a?.master)?a?.master:void 0,u=o.filter(l=>l.master===c).length;return{answered:r.
+    length,epoch:s,votes:u,master:c,failoverInProgress:r.some(l=>l.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ls(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>I(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
-    !(o!==i&&r(o)))}function k(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Bw=2e3;function zt(t){return t.linkUp&&t.heardMs<Bw}function te(t,e,n=Uw){
+    !(o!==i&&r(o)))}function k(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var qw=2e3;function zt(t){return t.linkUp&&t.heardMs<qw}function te(t,e,n=Vw){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Ne(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
     "busy"}function C(t){return t.servers.get(t.plan.me)}function Qt({role:t,master:e},n){return t==="replica"&&e===n}function Pe(t){return C(t)?.infoAt??Number.NEGATIVE_INFINITY}
-    function R(t){return t.server.state==="running"?k(C(t),t.server.since):void 0}function iu(t){return C(t)?.contact==="refused"}function Ve(t){return t.plan.servers.
+    function R(t){return t.server.state==="running"?k(C(t),t.server.since):void 0}function du(t){return C(t)?.contact==="refused"}function Ve(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
     " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${x(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
-    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Ls=25,Hw=13e3;function In({now:t,
-    busySince:e}){return e!==void 0&&t-e<Hw}function au(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=Pe(
+    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Ds=25,Gw=13e3;function In({now:t,
+    busySince:e}){return e!==void 0&&t-e<Gw}function cu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-fe,n??t.server.since),o=Pe(
     t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=L(t,s);return i===t.plan.me&&a>=x(t.plan.sentinels.length)}function et(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var J=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return et(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var du={downAfter:Tn("DOWN_AFTER_MS",1,100),failoverTimeout:Tn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Vw("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Tn("\
+    NEGATIVE_INFINITY;get due(){return et(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var lu={downAfter:Tn("DOWN_AFTER_MS",1,100),failoverTimeout:Tn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Yw("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Tn("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Tn("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:Tn("MAX_LAG",1e3),flowControl:_n("FLOW_CONTROL"),strict:_n("STRICT"),holdsReplies:_n("HOLDS_REPLIES"),syncsWrites:_n("SYNCS_WRITES"),detectNodeLoss:_n("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:_n("SWITCH_OVER_ON_SLOW_DISK"),grace:Tn("GRACE",1e3,1)};function Tn(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(
-    t,n,864e5/e)*e}}function _n(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function Vw(t,e){return{variable:t,write:n=>n,read:n=>n.
-    oneOf(t,e)}}var cu=Object.keys(du);function lu(t){return Object.fromEntries(cu.map(e=>[e,du[e].read(t)]))}function uu(t){return Object.fromEntries(cu.map(e=>[e,t[e]]))}var vu=require("node:net");var fu=require("node:net"),mu=require("node:tls");function hu(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
-    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function td({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function yu({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function gu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var qw=1e4,
-    pu=Buffer.allocUnsafe(64*1024);function Ds({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:pu,callback:a=>(r?.(pu.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:qw};return n?(0,mu.connect)({...i,...n}):(0,fu.connect)(i)}var Gw=["ECONNRESET","ECONNABORTED","EPIPE"],Yw=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],Kw=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Su(t,e){if(t instanceof AggregateError)return Xw(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    Gw.includes(n)?{kind:"refused",message:r}:Kw.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Xw(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Yw.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var rd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function wu(t,e){let n=new sd(t),r=e(n);if(n.problems.
-    length>0)throw new rd(n.problems);return r}var sd=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    t,n,864e5/e)*e}}function _n(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function Yw(t,e){return{variable:t,write:n=>n,read:n=>n.
+    oneOf(t,e)}}var uu=Object.keys(lu);function pu(t){return Object.fromEntries(uu.map(e=>[e,lu[e].read(t)]))}function fu(t){return Object.fromEntries(uu.map(e=>[e,t[e]]))}var bu=require("node:net");var hu=require("node:net"),yu=require("node:tls");function gu(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
+    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function sd({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Su({user:t,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function vu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var Kw=1e4,
+    mu=Buffer.allocUnsafe(64*1024);function Fs({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:mu,callback:a=>(r?.(mu.subarray(0,a)),!0)},noDelay:!0,
+    keepAlive:!0,keepAliveInitialDelay:Kw};return n?(0,yu.connect)({...i,...n}):(0,hu.connect)(i)}var Xw=["ECONNRESET","ECONNABORTED","EPIPE"],zw=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],Qw=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function wu(t,e){if(t instanceof AggregateError)return Jw(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    Xw.includes(n)?{kind:"refused",message:r}:Qw.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Jw(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!zw.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}var id=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Ru(t,e){let n=new ad(t),r=e(n);if(n.problems.
+    length>0)throw new id(n.problems);return r}var ad=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>nd(s).length>0&&nd(s).every(zw),r=nd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>hu(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    void 0:n}hosts(e){let n=s=>od(s).length>0&&od(s).every(Zw),r=od(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>gu(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function nd(t){return t.split(" ").filter(e=>e!=="")}function zw(t){return(0,vu.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function bu(t){return wu(t,Qw)}function Qw(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function od(t){return t.split(" ").filter(e=>e!=="")}function Zw(t){return(0,bu.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Eu(t){return Ru(t,eb)}function eb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=u=>t.has(u)&&t.oneOf(u,["yes","no"])==="yes",l=(u,p)=>{p.length===0||o<p.length||t.problems.push(`${u} must name \
-    a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&l("SERVERS",i),r&&l("SENTINELS",a),{...lu(t),namespace:t.text("NAMESPACE"),podName:s,
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=l=>t.has(l)&&t.oneOf(l,["yes","no"])==="yes",u=(l,p)=>{p.length===0||o<p.length||t.problems.push(`${l} must name \
+    a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...pu(t),namespace:t.text("NAMESPACE"),podName:s,
     ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["red\
     is","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROL\
     E_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):
     void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,
     "pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:c(
     "STANDBY"),isFormerSite:t.optional("STANDBY")==="no",mayRestore:c("RESTORE"),mayReceive:c("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile(
-    "PASSWORD_FILE"),sentinelPassword:Jw(t),exporter:Zw(t),tls:eb(t),users:nb(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
-    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function Jw(t){if(!t.has("SE\
-    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function Zw(t){if(t.has("EXPORTER_PASSWORDS"))
-    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function eb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
-    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:tb(t)}}function tb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
-    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function nb(t){if(t.
+    "PASSWORD_FILE"),sentinelPassword:tb(t),exporter:nb(t),tls:rb(t),users:ob(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
+    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function tb(t){if(!t.has("SE\
+    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function nb(t){if(t.has("EXPORTER_PASSWORDS"))
+    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function rb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
+    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:sb(t)}}function sb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
+    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function ob(t){if(t.
     has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.optional("DRILL_USER")}}function Dt(t){return t.startsWith("*")?
-    void 0:t.split(" ")[0]}function js({tls:t,bind:e,local:n}){return t?.transition?n:e}var Eu=require("node:fs"),od=require("node:path");var Ru=require("node:crypto"),ke=require("node:fs"),gt=384;function G(t,e){let n=`${t}.new`;(0,ke.writeFileSync)(n,e,{mode:gt}),(0,ke.renameSync)(n,t)}function _(t){
-    try{return(0,ke.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,ke.rmSync)(t,{force:!0})}function Jt(t,e){(0,ke.writeFileSync)(t,e,{mode:gt})}function Nn(t,e){
-    let n=`${t}.${(0,Ru.randomUUID)()}`;Jt(n,e);try{return(0,ke.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{q(n)}}function mr(t){let e=(0,ke.statSync)(
-    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var $s="switchover.json";function Au(t,e){let n=(0,od.join)(t,$s),r=(0,Eu.existsSync)(n)?_(n):void 0;if(r!==void 0)try{q(n);let s=JSON.parse(r);return Number.isSafeInteger(
-    s.unixMs)?{...id(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function id(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
-    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Ws(t,e){let n={...e,
-    unixMs:Date.now()};return Nn((0,od.join)(t,$s),JSON.stringify(n))}var Mu=require("node:path");var ad="agent.json",Us=class{path;text;constructor(e){this.path=(0,Mu.join)(e,ad),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var ku=require("node:http");var Ou="relay.json",xu="/drain",Pu="/heartbeat";var sb=250,ob=3e3,Bs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+ob,this.connect()}context;address;downAt;connect(){(0,ku.request)(
-    {...this.address,path:Pu,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),sb).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var JS=require("node:crypto"),ZS=require("node:fs");var lp=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Hs(t){
+    void 0:t.split(" ")[0]}function $s({tls:t,bind:e,local:n}){return t?.transition?n:e}var Mu=require("node:fs"),dd=require("node:path");var Au=require("node:crypto"),ke=require("node:fs"),tt=384;function G(t,e){let n=`${t}.new`;(0,ke.writeFileSync)(n,e,{mode:tt}),(0,ke.renameSync)(n,t)}function _(t){
+    try{return(0,ke.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,ke.rmSync)(t,{force:!0})}function Jt(t,e){(0,ke.writeFileSync)(t,e,{mode:tt})}function Nn(t,e){
+    let n=`${t}.${(0,Au.randomUUID)()}`;Jt(n,e);try{return(0,ke.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{q(n)}}function mr(t){let e=(0,ke.statSync)(
+    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Ws="switchover.json";function Ou(t,e){let n=(0,dd.join)(t,Ws),r=(0,Mu.existsSync)(n)?_(n):void 0;if(r!==void 0)try{q(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    s.unixMs)?{...cd(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function cd(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Us(t,e){let n={...e,
+    unixMs:Date.now()};return Nn((0,dd.join)(t,Ws),JSON.stringify(n))}var xu=require("node:path");var ld="agent.json",Bs=class{path;text;constructor(e){this.path=(0,xu.join)(e,ld),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var Tu=require("node:http");var Pu="relay.json",ku="/drain",Iu="/heartbeat";var ab=250,db=3e3,Hs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+db,this.connect()}context;address;downAt;connect(){(0,Tu.request)(
+    {...this.address,path:Iu,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
+    ()=>this.connect(),ab).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var tv=require("node:crypto"),nv=require("node:fs");var pp=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Vs(t){
     let e=z(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
     ca":"master",loading:e.get("loading")==="1",offset:oe(e,r?"slave_repl_offset":"master_repl_offset",0),priority:oe(e,"slave_priority",-1),master:e.get("master_ho\
-    st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?dd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?dd(e,"master_link_down_since_se\
-    conds"):0,replicas:cd(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
+    st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?ud(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?ud(e,"master_link_down_since_se\
+    conds"):0,replicas:pd(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
     oe(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?oe(e,"repl_backlog_first_byte_offset",0):void 0,changes:oe(e,"rdb_changes_\
-    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function Iu(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
-    reduce((e,[,n])=>e+Number(n),0)}function cd(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=hr(r);e.push({host:s.get("ip")??"",port:oe(s,"\
-    port",0),state:s.get("state")??"",offset:oe(s,"offset",0),lagMs:dd(s,"lag")})}return e}function hr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function oe(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function dd(t,e){let n=oe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Tu(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function Vs(t){let e=new Map;
-    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function ld(t){return[...Vs(t).values()].
-    reduce((e,n)=>e+n,0)}function _u(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var ap=require("node:crypto"),dp=require("node:path");var Sd=require("node:fs"),vd=require("node:path");var Nu=require("node:crypto"),Zt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Cu="backup";function St(t,e){return(0,Nu.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var qs="cdk8s-redis-sentinel:";var Lu=require("node:crypto");var ib=/<([a-z][a-z-]*)>/g;function ud(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
-    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(ib,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
-    return o.delete(l),[s.get(l)].flat().join(`
+    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function _u(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
+    reduce((e,[,n])=>e+Number(n),0)}function pd(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=hr(r);e.push({host:s.get("ip")??"",port:oe(s,"\
+    port",0),state:s.get("state")??"",offset:oe(s,"offset",0),lagMs:ud(s,"lag")})}return e}function hr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function oe(t,e,n){
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function ud(t,e){let n=oe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Nu(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function qs(t){let e=new Map;
+    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function fd(t){return[...qs(t).values()].
+    reduce((e,n)=>e+n,0)}function Cu(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var cp=require("node:crypto"),lp=require("node:path");var bd=require("node:fs"),Rd=require("node:path");var Lu=require("node:crypto"),Zt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Du="backup";function St(t,e){return(0,Lu.createHmac)(
+    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var Gs="cdk8s-redis-sentinel:",Ys="aUTH";var Fu=require("node:crypto");var cb=/<([a-z][a-z-]*)>/g;function md(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
+    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(cb,(c,u)=>{if(!s.has(u))throw r(`has the placeholder ${c}, for which the agent has no value`);
+    return o.delete(u),[s.get(u)].flat().join(`
     `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
     `).filter(c=>c!=="").join(`
     `)}
-    `}var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Cn(t){return 9e14+Math.floor(t)}function yr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}var md=1;function Du(t){return ud("redis.conf",t.template,{...$u("redis",t),...fd("replication",t.login),"busy-reply-ms":t.busyReplyMs,"pid-file":tt(t.pidFile),
-    "load-directives":t.loadDirectives??[],"closed-port":md})}function Fu(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,
-    l=ud("sentinel.conf",t.template,{...$u("sentinel",t),...fd("peer",t.sentinelLogin),...fd("server",t.serverLogin),"sentinel-id":d[a.indexOf(s)],"master-address":o,
-    "master-port":r,"config-epoch":t.configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel kn\
-    own-replica ${e} ${u} ${r}`),"known-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel d\
+    `}var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Cn(t){return 9e14+Math.floor(t)}function yr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}var gd=1;function ju(t){return md("redis.conf",t.template,{...Uu("redis",t),...yd("replication",t.login),"busy-reply-ms":t.busyReplyMs,"pid-file":nt(t.pidFile),
+    "load-directives":t.loadDirectives??[],"closed-port":gd})}function $u(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,
+    u=md("sentinel.conf",t.template,{...Uu("sentinel",t),...yd("peer",t.sentinelLogin),...yd("server",t.serverLogin),"sentinel-id":d[a.indexOf(s)],"master-address":o,
+    "master-port":r,"config-epoch":t.configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(l=>l!==o).map(l=>`sentinel kn\
+    own-replica ${e} ${l} ${r}`),"known-sentinels":a.flatMap((l,p)=>l===s?[]:`sentinel known-sentinel ${e} ${l} ${n} ${d[p]}`)});return c===void 0?u:`${u}sentinel d\
     own-after-milliseconds ${e} ${c}
-    `}function Gs(...t){return(0,Lu.createHash)("sha1").update(t.join("/")).digest("hex")}function Ys(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
+    `}function Ks(...t){return(0,Fu.createHash)("sha1").update(t.join("/")).digest("hex")}function Xs(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
     "").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=pd(a[0]):i==="config-epoch"&&a[0]===
-    e?r.configEpoch=pd(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=pd(a[1])))}return{master:n,...r}}function pd(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
-    t)<Cn(Date.now())?Number(t):0}function ju({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");return t===void 0?{userLines:n.
-    length===0?[]:[r("nopass")]}:e!==void 0?{password:t,userLines:[r(tt(`>${t}`),tt(`>${e}`))]}:{password:t,userLines:n.length===0?[]:[r(tt(`>${t}`))]}}function fd(t,{
-    user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:n===void 0?void 0:tt(n)}}function $u(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,tls:a}=e;return{"bind\
-    -addresses":n,...a?ab(t,r,a):{port:r},"own-address":o,"announced-port":r,"data-directory":tt(s),password:i.password===void 0?void 0:tt(i.password),"acl-users":i.
-    userLines}}function ab(t,e,n){let r=n.transition?.[t],s=Object.entries(hd(n.dir)).map(([o,i])=>[o,tt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
-    s)}}function hd(t){return{"tls-cert-file":`${t}/${re.cert}`,"tls-key-file":`${t}/${re.key}`,"tls-ca-cert-file":`${t}/${re.ca}`}}function tt(t){return`"${t.replace(
-    /[\\"]/g,"\\$&")}"`}var Uu=require("node:crypto"),Bu=require("node:fs"),Hu=require("node:path");function Ge(t){let e;try{e=(0,Bu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=hd(a[0]):i==="config-epoch"&&a[0]===
+    e?r.configEpoch=hd(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=hd(a[1])))}return{master:n,...r}}function hd(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
+    t)<Cn(Date.now())?Number(t):0}function Wu({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");return t===void 0?{userLines:n.
+    length===0?[]:[r("nopass")]}:e!==void 0?{password:t,userLines:[r(nt(`>${t}`),nt(`>${e}`))]}:{password:t,userLines:n.length===0?[]:[r(nt(`>${t}`))]}}function yd(t,{
+    user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:n===void 0?void 0:nt(n)}}function Uu(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,tls:a}=e;return{"bind\
+    -addresses":n,...a?lb(t,r,a):{port:r},"own-address":o,"announced-port":r,"data-directory":nt(s),password:i.password===void 0?void 0:nt(i.password),"acl-users":i.
+    userLines}}function lb(t,e,n){let r=n.transition?.[t],s=Object.entries(Sd(n.dir)).map(([o,i])=>[o,nt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
+    s)}}function Sd(t){return{"tls-cert-file":`${t}/${re.cert}`,"tls-key-file":`${t}/${re.key}`,"tls-ca-cert-file":`${t}/${re.ca}`}}function nt(t){return`"${t.replace(
+    /[\\"]/g,"\\$&")}"`}var Hu=require("node:crypto"),Vu=require("node:fs"),qu=require("node:path");function Ge(t){let e;try{e=(0,Vu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Vu="the Secret's password is missing. \
-    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",nt=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Hu.join)(e,r),o=_(s);if(o)return new t(s,Wu(o));
-    if(n.value!==void 0)return Nn(s,yd([n.value])),new t(s,Wu(_(s)??yd([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
-    G(this.path,yd([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function yd([t,e=""]){return`${t}
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Gu="the Secret's password is missing. \
+    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",rt=class t{constructor(e,n){this.
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,qu.join)(e,r),o=_(s);if(o)return new t(s,Bu(o));
+    if(n.value!==void 0)return Nn(s,vd([n.value])),new t(s,Bu(_(s)??vd([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
+    G(this.path,vd([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function vd([t,e=""]){return`${t}
     ${e}
-    `}function Wu(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function rt(t){return(0,Uu.createHash)("sha256").update(t).digest("hex")}var Gu={server:"users.acl",sentinel:"sentinel-users.acl"};function Y({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:St(
-    n,e)}}function Xs(t,e){return{user:Y(t,"agent","").user,get used(){return Y(t,"agent",e.used).password},get accepted(){return Y(t,"agent",e.accepted).password}}}
-    var Ks=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;auth(e,n,r=[]){if(this.settings.users)return{
-    userLines:this.userLines(e).map(i=>[i,...r].join(" "))};let{password:s,userLines:o}=ju(n,r);return{password:s,userLines:[...o,...this.userPasswords?this.userLines(
-    e):[]]}}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Ku(s)} ${r}`})}internalUserCommands(e){
-    let n=[];for(let{name:r,permissions:s}of this.templates(e)){let o=gd(r)?void 0:this.hashesOf(r,s);o&&n.push(qu(r,o))}return n}userPasswordCommand(e){return qu(e,
-    this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.test(n))return;if(gd(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.
-    passwords,o=Zt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:rt(o?St(i,e):i))}templates(e){return Yu((0,Sd.readFileSync)((0,vd.join)(this.settings.configDir,
-    Gu[e]),"utf8"))}};function st({configDir:t}){let e=(0,Sd.readFileSync)((0,vd.join)(t,Gu.server),"utf8");return Yu(e).flatMap(({name:n})=>gd(n)?n:[])}function gd(t){
-    return t!=="default"&&!Zt.includes(t)}function Yu(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function Ku(t){return t.length===0?"off":["on",
-    ...t.map(e=>`#${e}`)].join(" ")}function qu(t,e){return["ACL","SETUSER",t,"resetpass",...Ku(e).split(" ")]}function Xu(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
+    `}function Bu(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function st(t){return(0,Hu.createHash)("sha256").update(t).digest("hex")}var Ku={server:"users.acl",sentinel:"sentinel-users.acl"};function Y({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:St(
+    n,e)}}function Qs(t,e){return{user:Y(t,"agent","").user,get used(){return Y(t,"agent",e.used).password},get accepted(){return Y(t,"agent",e.accepted).password}}}
+    var zs=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;auth(e,n,r=[]){if(this.settings.users)return{
+    userLines:this.userLines(e).map(i=>[i,...r].join(" "))};let{password:s,userLines:o}=Wu(n,r);return{password:s,userLines:[...o,...this.userPasswords?this.userLines(
+    e):[]]}}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${zu(s)} ${r}`})}internalUserCommands(e){
+    let n=[];for(let{name:r,permissions:s}of this.templates(e)){let o=wd(r)?void 0:this.hashesOf(r,s);o&&n.push(Yu(r,o))}return n}userPasswordCommand(e){return Yu(e,
+    this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.test(n))return;if(wd(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.
+    passwords,o=Zt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:st(o?St(i,e):i))}templates(e){return Xu((0,bd.readFileSync)((0,Rd.join)(this.settings.configDir,
+    Ku[e]),"utf8"))}};function ot({configDir:t}){let e=(0,bd.readFileSync)((0,Rd.join)(t,Ku.server),"utf8");return Xu(e).flatMap(({name:n})=>wd(n)?n:[])}function wd(t){
+    return t!=="default"&&!Zt.includes(t)}function Xu(t){return t.split(`
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function zu(t){return t.length===0?"off":["on",
+    ...t.map(e=>`#${e}`)].join(" ")}function Yu(t,e){return["ACL","SETUSER",t,"resetpass",...zu(e).split(" ")]}function Qu(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
     t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||zt(t)&&zt(e))&&t.replicas.length===e.replicas.length&&t.
-    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=yt==s.lagMs<=yt,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
-    function zu(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
+    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=gt==s.lagMs<=gt,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
+    function Ju(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
-    e.hasLinkedReplica}var Ft=require("node:path");var Ln=require("node:fs"),ce=require("node:fs/promises"),w={copyFile:ce.copyFile,existsSync:Ln.existsSync,link:ce.link,mkdir:ce.mkdir,open:ce.open,readdir:ce.readdir,
-    readdirSync:Ln.readdirSync,readFileSync:Ln.readFileSync,rename:ce.rename,rm:ce.rm,stat:ce.stat,utimes:ce.utimes};function he(t){try{return w.readFileSync(t,"utf\
-    8")}catch(e){if(["ENOENT","ENOTDIR"].includes(`${e.code}`))return;throw e}}var le="appendonlydir",Se="appendonly.aof.manifest",Qu=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,db=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
-    async function zs(t){let e=await w.open((0,Ft.join)(t,Se),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
+    e.hasLinkedReplica}var Ft=require("node:path");var Ln=require("node:fs"),me=require("node:fs/promises"),w={existsSync:Ln.existsSync,link:me.link,mkdir:me.mkdir,open:me.open,readdir:me.readdir,readdirSync:Ln.readdirSync,
+    readFileSync:Ln.readFileSync,rename:me.rename,rm:me.rm,stat:me.stat,utimes:me.utimes};function he(t){try{return w.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
+    ENOTDIR"].includes(`${e.code}`))return;throw e}}var ce="appendonlydir",Se="appendonly.aof.manifest",Zu=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,ub=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
+    async function Js(t){let e=await w.open((0,Ft.join)(t,Se),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
     DIR")throw s;return""});if(!e.endsWith(`
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=db.exec(s);if(!o)return;let i=(0,Ft.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Fn({base:t,increments:e}){
+    `)){let o=ub.exec(s);if(!o)return;let i=(0,Ft.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Fn({base:t,increments:e}){
     let n=(r,s)=>`file ${r} seq ${Dn(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Dn(t){return Number(Qu.exec(t??"")?.[1])}function Ju(t){return t.filter(e=>Qu.test(
-    e)).sort((e,n)=>Dn(e)-Dn(n))}async function vt(t){let e=Ju(await w.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
-    at(-1),increments:n.length>1?r.slice(-1):r},o=await zs(t);if(!o)return{...s,fault:`${Se} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Dn(t){return Number(Zu.exec(t??"")?.[1])}function ep(t){return t.filter(e=>Zu.test(
+    e)).sort((e,n)=>Dn(e)-Dn(n))}async function vt(t){let e=ep(await w.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
+    at(-1),increments:n.length>1?r.slice(-1):r},o=await Js(t);if(!o)return{...s,fault:`${Se} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
     includes(c));if(i)return{...s,fault:`${i} is missing, although ${Se} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await w.
-    stat((0,Ft.join)(t,a))).size>0?{...s,fault:`${Se} does not list ${a}`}:o}async function Qs(t){return(await zs((0,Ft.join)(t,"redis",le)))?.base??""}async function wt(t,e,n){
-    let r=await w.open(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var wd=2**18;async function*ot(t,{
-    start:e,end:n}){let r=await w.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(wd,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
-    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function Js(t){for(let{size:e}=await w.
-    stat(t);e>0;e-=wd){let n=Math.max(0,e-wd),r=await wt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function Zu(t){try{let e=(0,Ft.join)(
-    t,"redis",le),n=w.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=Ju(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!w.readFileSync(
-    (0,Ft.join)(e,Se),"utf8").includes(r)}catch{return!0}}function bd(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
+    stat((0,Ft.join)(t,a))).size>0?{...s,fault:`${Se} does not list ${a}`}:o}async function Zs(t){return(await Js((0,Ft.join)(t,"redis",ce)))?.base??""}async function wt(t,e,n){
+    let r=await w.open(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Ed=2**18;async function*it(t,{
+    start:e,end:n}){let r=await w.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Ed,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
+    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function eo(t){for(let{size:e}=await w.
+    stat(t);e>0;e-=Ed){let n=Math.max(0,e-Ed),r=await wt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function tp(t){try{let e=(0,Ft.join)(
+    t,"redis",ce),n=w.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=ep(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!w.readFileSync(
+    (0,Ft.join)(e,Se),"utf8").includes(r)}catch{return!0}}function Ad(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
 
     `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
     `,r,"latin1"),r+=typeof o=="string"?n.write(o,r):o.copy(n,r),r+=n.write(`\r
-    `,r,"latin1")}return n.subarray(0,r)}function ep(t){return`*${t.length}\r
+    `,r,"latin1")}return n.subarray(0,r)}function np(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function K(t){return Array.isArray(t)}function tp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    `).join("")}`}function K(t){return Array.isArray(t)}function rp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ie(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var Rd={replyBytes:67108864,lineBytes:65536,depth:16},Re=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},np=32,cb=64*1024,lb={"+":t=>t,"-":t=>({
-    error:t}),":":fb,"(":t=>t,",":mb,"#":t=>t==="t"?1:0,_:()=>null},ub=["$","!","="],pb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},rp=13,sp=10,Zs=class{constructor(e,n=Rd,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(t.afterMs)} ms`}var Md={replyBytes:67108864,lineBytes:65536,depth:16},Re=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},sp=32,pb=64*1024,fb={"+":t=>t,"-":t=>({
+    error:t}),":":yb,"(":t=>t,",":gb,"#":t=>t==="t"?1:0,_:()=>null},mb=["$","!","="],hb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},op=13,ip=10,to=class{constructor(e,n=Md,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    sp,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Re(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==rp)throw new Re("a line does not end in CR LF");let d=String.
+    ip,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Re(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==op)throw new Re("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==rp||a[d+s+1]!==sp)throw new Re("a bulk\
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==op||a[d+s+1]!==ip)throw new Re("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=lb[e]?.(n),s=pb[e];if(r!==void 0)this.add(r);else if(ub.includes(e))this.startBulk(e,op(n));else if(s)this.startList(s.kind,s.per*op(
+    4):c),o}parseLine(e,n){let r=fb[e]?.(n),s=hb[e];if(r!==void 0)this.add(r);else if(mb.includes(e))this.startBulk(e,ap(n));else if(s)this.startList(s.kind,s.per*ap(
     n));else throw new Re(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new Re(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Re(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new Re("a push message inside a reply");n<0?this.add(null):(this.count(np),this.open.push({kind:e,items:[],
-    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(np),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new Re("a push message inside a reply");n<0?this.add(null):(this.count(sp),this.open.push({kind:e,items:[],
+    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(sp),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
     e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Re(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>cb&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function fb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Re(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function mb(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function op(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Re(
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>pb&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function yb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Re(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function gb(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function ap(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Re(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var gr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};function Ed(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var ip=["subscribe","psubscribe","ssubscribe"],hb=["message","pmessage","smessage"],yb=["CLIENT","REPLY","SKIP"],gb=1e3,Sb=1e4,jt=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Zs((r,s)=>this.receive(
-    r,s),n.limits,n.encoding),this.socket=Ds(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Su(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
+    timeout=setTimeout(n,Math.min(e,this.ms))}};function Od(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var dp=["subscribe","psubscribe","ssubscribe"],Sb=["message","pmessage","smessage"],vb=["CLIENT","REPLY","SKIP"],wb=1e3,bb=1e4,jt=class t{constructor(e,n){this.
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new to((r,s)=>this.receive(
+    r,s),n.limits,n.encoding),this.socket=Fs(e,r=>this.take(r)),this.socket.on("error",r=>this.end(wu(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
     e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Sb)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(yb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??bb)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(vb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=gb}=this.endpoint,r=yu(this.endpoint);this.connectTimer=new gr(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&gu(s.message);s.kind==="reply"||o?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=wb}=this.endpoint,r=Su(this.endpoint);this.connectTimer=new gr(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&vu(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=ip.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Ad(i,{kind:"silent",
+    let s=performance.now(),o=dp.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>xd(i,{kind:"silent",
     afterMs:performance.now()-s});i.timer=new gr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(vb)?e.map(ep).join(""):bd(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Rb)?e.map(np).join(""):Ad(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Re))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
-    ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&ip.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(K(e)&&(n||this.subscribed&&hb.includes(String(r)))){this.options.onPush?.(e);return}let o=wb(e);s&&2*++this.replied>=this.pending.length&&(this.
-    pending.splice(0,this.replied),this.replied=0),s?Ad(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&dp.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(K(e)&&(n||this.subscribed&&Sb.includes(String(r)))){this.options.onPush?.(e);return}let o=Eb(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?xd(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
-    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))Ad(n,e);this.settleReady(e),this.
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))xd(n,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=jt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function vb(t){return t.every(e=>typeof e=="string")}function Ad(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function wb(t){
-    return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:tp(t.error),message:t.error}}var Sr=1e3,vr=1e3,Ke={...Rd,replyBytes:6*1024*1024},Ee=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    close(),i}function Rb(t){return t.every(e=>typeof e=="string")}function xd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Eb(t){
+    return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:rp(t.error),message:t.error}}var Sr=1e3,vr=1e3,Ke={...Md,replyBytes:6*1024*1024},Ee=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=vr){return new Promise(r=>this.
     ask(e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(
     s,n)))).every(({kind:s})=>s==="reply")}abort(){let{session:e}=this;e&&(e.isAborted=!0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{
@@ -229,208 +229,210 @@ data:
     this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){
     let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=jt.open({...s(e,n),user:r.
     user,password:a,connectTimeoutMs:Sr},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
-    return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
+    return d.ready.then(u=>{d.state==="ready"&&(c.readyAt=this.props.now(),(u.kind==="reply"||u.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
     (this.session=void 0)}};var jn=class{link;constructor(e,n){this.link=new Ee({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(bb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function bb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=u=>{d?r(Ab(u,l=>e.take(l,n,o))):u.kind==="reply"&&o.push(
+    u.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Ab(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var eo=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new jn(en(this.context,
+    efused":"closed";default:return t.kind}}var no=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new jn(en(this.context,
     o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function en({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
-    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Xs(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function to(t,{
+    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Qs(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function ro(t,{
     canonical:e},n){let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",
-    ...s()?["server","modules"]:[]],i=n&&Eb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Hs(
-    a):void 0;if(!c)return!1;let l=c.replicas.map(b=>({...b,address:e(b.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
+    ...s()?["server","modules"]:[]],i=n&&Ob(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Vs(
+    a):void 0;if(!c)return!1;let u=c.replicas.map(b=>({...b,address:e(b.address)})),l=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
     exec(String(a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],m=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),
-    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Ab(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Rb(String(a),i)??t.info?.engine},...f&&{
-    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...Mb(String(a),n),keys:Iu(String(a))}},S=Xu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Rb(t,e){
-    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Eb({configDir:t}){
-    let e=_((0,dp.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,ap.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
-    0,8)}`:void 0}function Ab(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
+    replicas:u,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:xb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Mb(String(a),i)??t.info?.engine},...f&&{
+    previousEnd:Number(f)-1},...l&&{fullSyncs:Number(l)},...n&&{...Pb(String(a),n),keys:_u(String(a))}},S=Qu(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Mb(t,e){
+    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Ob({configDir:t}){
+    let e=_((0,lp.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,cp.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
+    0,8)}`:void 0}function xb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
     `
-    rdb_bgsave_in_progress:1`))}function Mb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    rdb_bgsave_in_progress:1`))}function Pb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
-    aof_rewrite_in_progress:1`)&&Zu(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var Ob=3e3,cp=50,no=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(to(e,this.
+    aof_rewrite_in_progress:1`)&&tp(r),i=t.includes(`
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var kb=3e3,up=50,so=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(ro(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace","stats")??null,0,[]),!e.info)throw new Error(
-    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<Ob;n+=cp){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
+    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<kb;n+=up){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
     ave_in_progress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE",
-    "SCHEDULE"),e||=s,await(0,lp.setTimeout)(cp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
-    me)?.replyTo(e)}};var up="redis-sentinel:",it=`${up}agent:mark`,pp=`${up}agent:confirm`;function $t(t){return t.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Od(n("\
-    addr")),field:n}})}function Od(t){return t.replace(/:\d+$|[[\]]/g,"")}function fp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
-    idle")),isSubscriber:e("flags").includes("P")}}function ro(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
-    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function mp(t){
-    return $t(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}function at(t){let e=Ae(t),n=r=>Number(e.get(r)??-1);return{master:xd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    "SCHEDULE"),e||=s,await(0,pp.setTimeout)(up)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
+    me)?.replyTo(e)}};var fp="redis-sentinel:",at=`${fp}agent:mark`,mp=`${fp}agent:confirm`;function $t(t){return t.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:kd(n("\
+    addr")),field:n}})}function kd(t){return t.replace(/:\d+$|[[\]]/g,"")}function hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
+    idle")),isSubscriber:e("flags").includes("P")}}function oo(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
+    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function yp(t){
+    return $t(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}function dt(t){let e=Ae(t),n=r=>Number(e.get(r)??-1);return{master:Id(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function wr(t){return K(t)?t.map(e=>xd(Ae(e))):[]}function dt(t){return(K(t)?t.map(Ae):[]).map(n=>({...xd(n),priority:Number(
+    get("role-reported")==="slave"||void 0}}function wr(t){return K(t)?t.map(e=>Id(Ae(e))):[]}function ct(t){return(K(t)?t.map(Ae):[]).map(n=>({...Id(n),priority:Number(
     n.get("slave-priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function $n(t){if(!K(t)||typeof t[0]!=
-    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ae(t){let e=new Map;if(K(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function xd(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var hp={};function g(t,e=hp,n=""){return{name:t,fields:e,text:n}}function yp({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",hp,t)}var Pd="agent-restarts-sentinel",so=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
+    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ae(t){let e=new Map;if(K(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Id(t){return{id:t.get("runid")??"",host:t.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var gp={};function g(t,e=gp,n=""){return{name:t,fields:e,text:n}}function Sp({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",gp,t)}var Td="agent-restarts-sentinel",io=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
     context,s=this.isOwn(e),o={...br(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new jn(o,n);return this.links.set(e,i.link),i}link(e){return this.
     links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
-    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:b,downAfterMs:A,
-    monitorsReplica:v}=at(u);if(m.host==="")return!1;let E=ee=>m.flags.includes(ee),N=l;if(l=E("failover_in_progress"),l&&!N)return"again";s.master=$n(f??null)?.host??
-    m.host,s.port=m.port;let X={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
+    NTINEL","GET-MASTER-ADDR-BY-NAME",o],u=!1;return{view:{commands:()=>u?[c,d]:[d],take:(l,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:b,downAfterMs:A,
+    monitorsReplica:v}=dt(l);if(m.host==="")return!1;let E=ee=>m.flags.includes(ee),N=u;if(u=E("failover_in_progress"),u&&!N)return"again";s.master=$n(f??null)?.host??
+    m.host,s.port=m.port;let X={master:i(s.master),monitored:u?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
     "failover_in_progress"),elected:E("failover_in_progress")&&S!=="wait_start",met:m.id!=="",isForced:E("force_failover"),heardMs:b,monitorsReplica:v,downAfter:A,hasLinkedReplica:n.
-    view?.hasLinkedReplica},P=zu(X,n.view);return n.view=X,n.viewAt=p,P?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
-    let f=dt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:xb(String(
-    u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
+    view?.hasLinkedReplica},P=Ju(X,n.view);return n.view=X,n.viewAt=p,P?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(l,p)=>{if(!K(l))return!1;
+    let f=ct(l).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(l,p)=>(n.claim={isHeld:Ib(String(
+    l)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:l=>this.recordCpu(l)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
     sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.
     message)}`))})}recordCpu(e){let n=z(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{
     clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.
-    cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Ls?"same":!0}};function xb(t){return $t(t).some(({field:e})=>e("name")===Pd&&["agent",
-    "default"].includes(e("user")))}function br({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){let o=Xs(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,
-    now:()=>r.now()}}var oo=class{constructor(e){this.context=e;this.servers=new eo(e),this.sentinels=new so(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
+    cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Ds?"same":!0}};function Ib(t){return $t(t).some(({field:e})=>e("name")===Td&&["agent",
+    "default"].includes(e("user")))}function br({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){let o=Qs(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,
+    now:()=>r.now()}}var ao=class{constructor(e){this.context=e;this.servers=new no(e),this.sentinels=new io(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
     context.plan.me);return e?.connectedSince===void 0?void 0:e}async askSentinel(e){let{plan:n,settings:r}=this.context;return await this.sentinels.link(n.nearest)?.
     replyTo(["SENTINEL",e,r.masterName])??null}toServer(e,n,r){return this.servers.connection(e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){
-    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return to(n,s,i?o:void 0)}confirmQuery(e){return kb(this.context.plan,e)}sentinelQueries(e,n){
-    return this.sentinels.queries(e,n)}},Pb=100;function kb({minReplicas:t},e){return{noReplyCommand:["PUBLISH",pp,"?"],commands:()=>[["WAIT",String(t),String(Pb)]],
-    take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function gp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
-    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var xf=require("node:path");function Rr(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!Ib(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Sp(t.file,e.file)}function Sp(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Er(t,e)>=0&&(n||!e.hasGap)}function Ib({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function vp(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function wp(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Rr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    Sp(r,o.file))}function io(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
-    t.file!==void 0&&Er(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Er(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Tb=3;function co({term:t,position:e}){if(e.epoch===0)return[];let n=Ep(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,Tb)}function bp({
-    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Rr(e,s)?Rp(t):void 0}function lo(t,e){
-    let{term:n,position:r,streamId:s,seenOffset:o=0,neededOffset:i=1/0,isSealed:a}=t,d=n.lineage!==void 0&&e.lineage!==void 0&&n.lineage!==e.lineage;if(n.master===void 0||
-    d)return!1;if(e.epoch===n.epoch)return _b(n,e);if((e.forcedIn??0)>n.epoch)return!1;let c=Ep(r,r.maxEpoch),l=e.ancestry?.find(({epoch:m})=>m===c.epoch);if(s&&l?.
-    stream&&l.stream!==ao(s))return!1;let p=(!r.wasMaster||a===!0)&&c.epoch===n.epoch&&n.epoch<e.epoch&&e.origin===Rp(n);if(!l||p&&c.offset===void 0)return p;if(l.isLive&&
-    Number(l.offset)>=i)return!0;let f=!r.wasMaster&&l.isLive&&!l.isWhole&&o>Number(l.offset);return(p||!f)&&Nb(l,c)}function uo({ancestry:t=[]},e){return t.find(({
-    stream:n})=>n===ao(e))?.offset??1/0}function _b(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Rp({origin:t,epoch:e,id:n,master:r}){return t??
-    `${e}/${n??r}`}function Nb(t,e){if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.
-    offset);if(t.mark&&e.mark){let[[n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===
-    !0||(t.offset??-1)>=(e.offset??1/0)}function Ep(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&
-    !d&&!c||void 0,p=o&&[o.offset,o.bytes];if(s){let f={epoch:n,offset:s.offset,stream:ao(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.
-    epoch,offset:i.offset,stream:ao(i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}
-    function ao(t){return t.slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
-    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},
-    p=u<=r&&u>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
-    {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:l||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
-    r):1}}function po({replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
+    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return ro(n,s,i?o:void 0)}confirmQuery(e){return _b(this.context.plan,e)}sentinelQueries(e,n){
+    return this.sentinels.queries(e,n)}},Tb=100;function _b({minReplicas:t},e){return{noReplyCommand:["PUBLISH",mp,"?"],commands:()=>[["WAIT",String(t),String(Tb)]],
+    take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function vp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
+    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var If=require("node:path");function Rr(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!Nb(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:wp(t.file,e.file)}function wp(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Er(t,e)>=0&&(n||!e.hasGap)}function Nb({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function bp(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function Rp(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Rr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    wp(r,o.file))}function co(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
+    t.file!==void 0&&Er(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Er(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Cb=3;function uo({term:t,position:e}){if(e.epoch===0)return[];let n=Mp(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,Cb)}function Ep({
+    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Rr(e,s)?Ap(t):void 0}function po(t,e){
+    let{term:n,position:r,neededOffset:s=1/0}=t;if(!Lb(n,e))return!1;if(e.epoch===n.epoch)return $b(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Mp(r,r.maxEpoch),
+    i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=Db(t,o,e);return i?Fb(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&jb(t,i)?!1:Wb(i,o):a}function Lb(t,e){
+    let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function Db({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
+    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===Ap(t)}function Fb({streamId:t},e){return!!t&&!!e.stream&&e.stream!==lo(t)}function jb({position:t,
+    seenOffset:e=0},n){let r=n.isLive===!0&&!n.isWhole;return!t.wasMaster&&r&&e>Number(n.offset)}function fo({ancestry:t=[]},e){return t.find(({stream:n})=>n===lo(e))?.
+    offset??1/0}function $b(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Ap({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function Wb(t,e){
+    if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[
+    n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}
+    function Mp(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:u}=t,l=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];
+    if(s){let f={epoch:n,offset:s.offset,stream:lo(s.id),isLive:!0,isWhole:l};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:lo(
+    i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:l}}:u!==void 0&&!c?{epoch:r,offset:u}:{epoch:e,isWhole:l}}function lo(t){return t.
+    slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
+    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,u=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:l=1/0}=n.received??{},
+    p=l<=r&&l>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:u,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
+    {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:u||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
+    r):1}}function mo({replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
     maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
     void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
     e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.
-    offset?i:a.position}function kd(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Ap({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Pn([t.membership,{proposed:n}])}}function Ar({record:t,ballot:e}){return yr(t.promised,e)}function Mp({
+    offset?i:a.position}function _d(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Op({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Pn([t.membership,{proposed:n}])}}function Ar({record:t,ballot:e}){return yr(t.promised,e)}function xp({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function fo(t,e){return e.filter(n=>n.position!==void 0&&yr(
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function ho(t,e){return e.filter(n=>n.position!==void 0&&yr(
     n.ballot,t))}function Mr(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=fr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
-    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&wp(t.position,s))return!0;let i=d=>r?d:vp(d),a=e.filter(({position:d})=>Rr(
+    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Rp(t.position,s))return!0;let i=d=>r?d:bp(d),a=e.filter(({position:d})=>Rr(
     i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>be(a,d))}function nn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function Op(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!nn(t)||!io(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??_d(d)??u,f=a.isForced||Cb(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
-    0,lineage:p,forcedIn:f},y={term:o.term,position:e.position},S=fo(i,d).map(({position:v})=>v),b=bp(y,c,S),A=xp(t,e,{...m,origin:b,ancestry:co(y)});return A&&a.isForced?
-    {...A,membership:{settled:{size:s,epoch:c},proposed:[]}}:A}function Cb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.
+    function Pp(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!nn(t)||!co(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    isWritable:u,coordinator:l}=i,p=o.term.lineage??Ld(d)??l,f=a.isForced||Ub(t,a)?c:o.term.forcedIn,m={epoch:c,id:l,master:r,isWritable:u,startOffset:e.info.streamOffset??
+    0,lineage:p,forcedIn:f},y={term:o.term,position:e.position},S=ho(i,d).map(({position:v})=>v),b=Ep(y,c,S),A=kp(t,e,{...m,origin:b,ancestry:uo(y)});return A&&a.isForced?
+    {...A,membership:{settled:{size:s,epoch:c},proposed:[]}}:A}function Ub({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.
     isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function rn({record:t,ballot:e,peers:n}){
     let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(
-    o.term)&&!s(o))?.term}function Id(t,e){let n=rn(t);return n&&n.master!==t.ordinal?xp(t,e,n):void 0}function xp(t,{run:e,info:n,position:r},s){if(!Ar(t)||n.role!==
-    "replica")return;let o=Pn([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:po(n);return{...t.record,term:s,membership:o,joinedWith:{
-    run:e,replicationId:i,position:r}}}function Pp({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.
+    o.term)&&!s(o))?.term}function Nd(t,e){let n=rn(t);return n&&n.master!==t.ordinal?kp(t,e,n):void 0}function kp(t,{run:e,info:n,position:r},s){if(!Ar(t)||n.role!==
+    "replica")return;let o=Pn([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:mo(n);return{...t.record,term:s,membership:o,joinedWith:{
+    run:e,replicationId:i,position:r}}}function Ip({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.
     filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&be([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.
-    settled;return a&&{...n,membership:Pn([n.membership,{settled:a,proposed:[]}])}}function kp(t,e,n){let r=Math.max(e,...fr(Tp(n).map(({membership:o})=>o)));return Array.
-    from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function Ip(t,e){let n=Tp(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=kd(
+    settled;return a&&{...n,membership:Pn([n.membership,{settled:a,proposed:[]}])}}function Tp(t,e,n){let r=Math.max(e,...fr(Np(n).map(({membership:o})=>o)));return Array.
+    from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function _p(t,e){let n=Np(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=_d(
     {...qe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...qe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,
-    lineage:_d(n)},membership:Pn([{proposed:i},...n.map(({membership:a})=>a)])}}function bt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function Td({
+    lineage:Ld(n)},membership:Pn([{proposed:i},...n.map(({membership:a})=>a)])}}function bt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function Cd({
     term:t},e,n){let r=e.find(o=>o.isLeading&&!bt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===
-    r.term.lineage).map(({ordinal:o})=>o);return be(s,r.size)}function Tp(t){let e=_d(t);return t.filter(n=>bt(n,e))}function _d(t){let e=({term:r})=>t.filter(s=>s.
+    r.term.lineage).map(({ordinal:o})=>o);return be(s,r.size)}function Np(t){let e=Ld(t);return t.filter(n=>bt(n,e))}function Ld(t){let e=({term:r})=>t.filter(s=>s.
     term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.
-    lineage}var Rt=1e3,mo=Rt/2,Lb=2.5*Rt,sn="See the runbook 'Manual promotion'";function Q({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())bt(r,e?.term.lineage)&&
-    n.push(r);return n}function j({agents:t,epochRecord:e,now:n},r,s=Lb){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return bt(o.report,e?.term.lineage)?
+    lineage}var Rt=1e3,yo=Rt/2,Bb=2.5*Rt,sn="See the runbook 'Manual promotion'";function Q({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())bt(r,e?.term.lineage)&&
+    n.push(r);return n}function j({agents:t,epochRecord:e,now:n},r,s=Bb){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return bt(o.report,e?.term.lineage)?
     o.report:void 0}function T(t){return[...t.agents.keys()].flatMap(e=>j(t,e)??[])}function D({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
-    report.address}function Or(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Q(t).find(r=>r.address===e)?.ordinal}function fe(t){let e=t.at(-1);return t.length===
+    report.address}function Or(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Q(t).find(r=>r.address===e)?.ordinal}function pe(t){let e=t.at(-1);return t.length===
     1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function M({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}function Et(t){
-    return t.override&&M(t)?t.override:void 0}var Nd=require("node:crypto"),Wn=require("node:path"),Cd=require("node:zlib");async function Z(t,e){let n=`${t}.new`,r=await w.open(n,"w",gt);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
-    close()}await w.rename(n,t),await ye((0,Wn.dirname)(t))}function Me(t){return`${JSON.stringify({...t,checksum:(0,Cd.crc32)(JSON.stringify(t))})}
-    `}function Te(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Cd.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Ld(t,e){
-    for(let n of Fd(t))await Z(n,Me(e))}function Dd(t){let e=Fd(t).filter(r=>w.existsSync(r)),n=e.map(r=>Te(he(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function _p(t){let e=Dd(t);return!e||Fd(t).every(n=>he(n)===Me(e))?!1:(await Ld(t,e),!0)}function Fd(t){return[t,`${t}.copy`]}
-    async function Ce(t,e){e?await(await w.open(t,"a",gt)).close():await w.rm(t,{force:!0}),await ye((0,Wn.dirname)(t))}async function ye(t){await Ut(t).catch(e=>{if(e.
-    code!=="EINVAL"&&e.code!=="EBADF")throw e})}async function Wt(t,e){let n=`${(0,Wn.dirname)(t)}/temp-${(0,Nd.randomUUID)()}.aof`;try{await w.mkdir(n,{mode:448}),
-    await e(n),await ye(n),await w.rm(t,{recursive:!0,force:!0}),await w.rename(n,t),await ye((0,Wn.dirname)(t))}finally{await w.rm(n,{recursive:!0,force:!0})}}function jd({
-    code:t}){return["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function xr(t,e){await w.link(t,e).catch(async n=>{if(!jd(n))throw n;let r=`${(0,Wn.dirname)(
-    e)}/temp-${(0,Nd.randomUUID)()}.rdb`,s=(Math.floor((await w.stat(t)).mtimeMs)+.5)/1e3;try{await w.copyFile(t,r),await w.utimes(r,s,s),await Ut(r),await w.rename(
-    r,e)}finally{await w.rm(r,{force:!0})}})}async function Ut(t){let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var Mt=require("node:path");var on=require("node:path"),Db={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Le(t,e){
-    return(0,on.join)(t,Db[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function Pr(t){return(0,on.join)(
-    t,"redis.restart")}function $d(t){return(0,on.join)(t,"sentinel","addresses")}function ho(t){return(0,on.join)(t,"redis.pid")}var ln=require("node:path");var Np={epoch:0,offset:0,bytes:1},kr={epoch:0,offset:0,bytes:0};function ct({data:t}){return t.there&&t.fault===void 0}function Fb({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function ze(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Fb(t);if(!ct(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    return t.override&&M(t)?t.override:void 0}var Dd=require("node:crypto"),go=require("node:fs"),Wn=require("node:path"),Cp=require("node:stream/promises"),Fd=require("node:zlib");async function Z(t,e){let n=`${t}.new`,r=await w.open(n,"w",tt);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
+    close()}await w.rename(n,t),await ye((0,Wn.dirname)(t))}function Me(t){return`${JSON.stringify({...t,checksum:(0,Fd.crc32)(JSON.stringify(t))})}
+    `}function Te(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,Fd.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function jd(t,e){
+    for(let n of Wd(t))await Z(n,Me(e))}function $d(t){let e=Wd(t).filter(r=>w.existsSync(r)),n=e.map(r=>Te(he(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
+    "no copy is intact");return n}async function Lp(t){let e=$d(t);return!e||Wd(t).every(n=>he(n)===Me(e))?!1:(await jd(t,e),!0)}function Wd(t){return[t,`${t}.copy`]}
+    async function Ce(t,e){e?await(await w.open(t,"a",tt)).close():await w.rm(t,{force:!0}),await ye((0,Wn.dirname)(t))}async function ye(t){await Ut(t).catch(e=>{if(e.
+    code!=="EINVAL"&&e.code!=="EBADF")throw e})}async function Wt(t,e){let n=`${(0,Wn.dirname)(t)}/temp-${(0,Dd.randomUUID)()}.aof`;try{await w.mkdir(n,{mode:448}),
+    await e(n),await ye(n),await w.rm(t,{recursive:!0,force:!0}),await w.rename(n,t),await ye((0,Wn.dirname)(t))}finally{await w.rm(n,{recursive:!0,force:!0})}}function xr({
+    code:t}){return["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Pr(t,e){await w.link(t,e).catch(async n=>{if(!xr(n))throw n;let r=`${(0,Wn.dirname)(
+    e)}/temp-${(0,Dd.randomUUID)()}.rdb`,s=(Math.floor((await w.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Cp.pipeline)((0,go.createReadStream)(t),(0,go.createWriteStream)(
+    r,{mode:tt})),await w.utimes(r,s,s).catch(o=>{if(o.code!=="EPERM")throw o}),await Ut(r),await w.rename(r,e)}finally{await w.rm(r,{force:!0})}})}async function Ut(t){
+    let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var Mt=require("node:path");var on=require("node:path"),Hb={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Le(t,e){
+    return(0,on.join)(t,Hb[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function kr(t){return(0,on.join)(
+    t,"redis.restart")}function Ud(t){return(0,on.join)(t,"sentinel","addresses")}function So(t){return(0,on.join)(t,"redis.pid")}var ln=require("node:path");var Dp={epoch:0,offset:0,bytes:1},Ir={epoch:0,offset:0,bytes:0};function lt({data:t}){return t.there&&t.fault===void 0}function Vb({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function ze(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Vb(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isSnapshot:t.data.isSnapshot,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.
-    plan.holdsReplies,repair:r,isUnreadable:s}}function yo({offset:t}){return t>1}function Qe(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
-    void 0&&e.hasStoppedAof===!0}function go(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var Bd=require("node:fs"),Hp=require("node:fs/promises"),Tr=require("node:path"),Hd=require("node:timers/promises"),Vp=require("node:zlib");var So=Buffer.from(`*3\r
+    plan.holdsReplies,repair:r,isUnreadable:s}}function vo({offset:t}){return t>1}function Qe(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
+    void 0&&e.hasStoppedAof===!0}function wo(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var Vd=require("node:fs"),Gp=require("node:fs/promises"),_r=require("node:path"),qd=require("node:timers/promises"),Yp=require("node:zlib");var bo=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${it.length}\r
-    ${it}\r
-    `),jb=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Fp=Buffer.from(`*2\r
+    $${at.length}\r
+    ${at}\r
+    `),qb=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Wp=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),bo=Buffer.from(`*1\r
+    `),Ao=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),$b=Buffer.from(`*1\r
+    `),Gb=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),Wb=Buffer.from(`*2\r
+    `),Yb=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),Ub=`*2\r
+    `),Kb=`*2\r
     $3\r
     DEL\r
-    $${it.length}\r
-    ${it}\r
-    `.length,Cp=Buffer.from("#TS:"),Ir=Buffer.from(`\r
-    `),[Bb,Hb,Lp,Vb]=[42,36,48,57],Dp=32,qb=15,Wd=2**20,Ud=256,jp=Buffer.concat([Fp,Buffer.from(`$1\r
+    $${at.length}\r
+    ${at}\r
+    `.length,Fp=Buffer.from("#TS:"),Tr=Buffer.from(`\r
+    `),[Xb,zb,jp,Qb]=[42,36,48,57],$p=32,Jb=15,Bd=2**20,Hd=256,Up=Buffer.concat([Wp,Buffer.from(`$1\r
     0\r
-    `),bo]);function $p(t){return[["MULTI"],["SET",it,Up(t)],["DEL",it],["EXEC"]]}function Wp(t){return["EVAL",`#!lua flags=allow-oom
-    redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",it,Up(t)]}function Up({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
-    async function vo(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of ot(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
-    -n.length),r+=i.length-s.length}}var wo=class{constructor(e){this.id=e}id;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
+    `),Ao]);function Bp(t){return[["MULTI"],["SET",at,Vp(t)],["DEL",at],["EXEC"]]}function Hp(t){return["EVAL",`#!lua flags=allow-oom
+    redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",at,Vp(t)]}function Vp({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
+    async function Ro(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of it(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
+    -n.length),r+=i.length-s.length}}var Eo=class{constructor(e){this.id=e}id;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
     write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}get isIdle(){return this.
-    mark!==void 0&&this.bytes<=Ub}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
-    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await vo(e,{start:n,end:r},So);for(;s!==void 0&&!this.markAt(await wt(e,s,Ud),0);)s=await vo(e,{start:s+
-    1,end:r},So);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
-    !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await w.open(e,"r");try{let o=Buffer.alloc(Wd),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
-    o,0,Math.min(Wd,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
-    await s.close()}}scanChunk(e,n){let r=e.length<Wd?e.length:e.length-Ud,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
-    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&cn(e,n,Cp);if(!o&&e[n]!==(s?Bb:Hb))return this.stopAt(n);let i=n+
-    (o?Cp.length:1),a=i,d=0;for(let c=e[a]??0;c>=Lp&&c<=Vb;c=e[++a]??0)d=10*d+c-Lp;return a===i||a-i>qb||!cn(e,a,Ir)?this.stopAt(a):(a+=Ir.length,s?(o?(this.writtenAt=
-    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return cn(e,n,Ir)?(this.isAfterValue=!1,--this.argumentsLeft===
-    0&&this.endCommand(r+n+Ir.length),n+Ir.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
-    n);s?(this.nextMark=s,this.command="mark"):cn(e,n,Fp)||Gb(e,n,Wb)?this.command="local":cn(e,n,bo)?this.command="multi":this.command=cn(e,n,$b)?"exec":"write"}markAt(e,n){
-    if(!cn(e,n,So))return;let r=jb.exec(e.toString("latin1",n+So.length,n+Ud));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
+    mark!==void 0&&this.bytes<=Kb}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
+    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Ro(e,{start:n,end:r},bo);for(;s!==void 0&&!this.markAt(await wt(e,s,Hd),0);)s=await Ro(e,{start:s+
+    1,end:r},bo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
+    !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await w.open(e,"r");try{let o=Buffer.alloc(Bd),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
+    o,0,Math.min(Bd,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
+    await s.close()}}scanChunk(e,n){let r=e.length<Bd?e.length:e.length-Hd,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
+    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&cn(e,n,Fp);if(!o&&e[n]!==(s?Xb:zb))return this.stopAt(n);let i=n+
+    (o?Fp.length:1),a=i,d=0;for(let c=e[a]??0;c>=jp&&c<=Qb;c=e[++a]??0)d=10*d+c-jp;return a===i||a-i>Jb||!cn(e,a,Tr)?this.stopAt(a):(a+=Tr.length,s?(o?(this.writtenAt=
+    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return cn(e,n,Tr)?(this.isAfterValue=!1,--this.argumentsLeft===
+    0&&this.endCommand(r+n+Tr.length),n+Tr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
+    n);s?(this.nextMark=s,this.command="mark"):cn(e,n,Wp)||Zb(e,n,Yb)?this.command="local":cn(e,n,Ao)?this.command="multi":this.command=cn(e,n,Gb)?"exec":"write"}markAt(e,n){
+    if(!cn(e,n,bo))return;let r=qb.exec(e.toString("latin1",n+bo.length,n+Hd));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
     let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
     this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{mark:r,markedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
     s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextMark&&this.nextMark!==this.mark&&(this.markedWritesEnd=this.endOfWritesBefore(this.nextMark),this.
     markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function cn(t,e,n){for(let r=0;r<n.length;r++)if(t[e+r]!==n[r])return!1;
-    return!0}function Gb(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Dp)!==((n[r]??0)|Dp))return!1;return!0}var Yb=Buffer.from(`\r
-    $`);async function qp(t,e,n){let r=Gp(t),s=new wo(n),o=[],i;for(let f of e){let m=await Kb(s,t,f,r[f]),y=m.end>0?o.find(Bp):void 0;y&&(i??=`${y.name} is truncat\
+    return!0}function Zb(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|$p)!==((n[r]??0)|$p))return!1;return!0}var eR=Buffer.from(`\r
+    $`);async function Kp(t,e,n){let r=Xp(t),s=new Eo(n),o=[],i;for(let f of e){let m=await tR(s,t,f,r[f]),y=m.end>0?o.find(qp):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),m.hasGap&&(i??=`${f} is corrupt after byte ${m.readable[0]?.end} of ${m.size}`),m.isAltered&&(i??=`${f} does not match its \
-    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Bp)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function Bp({end:t,size:e,lostBytes:n}){return t<e||n>0}async function Kb(t,e,n,r={
-    size:0,crc:0}){let s=(0,Tr.join)(e,n),{size:o}=await w.stat(s),i=await Js(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
-    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await vo(s,S,Yb)===
-    void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Yp(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
-    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var _r="checksums.json",Xb=100,zb=6e4,Qb=1e3;function Gp(t){return Te(_((0,Tr.join)(t,_r)))??{}}async function Yp(t,e,n=0){
-    let r=n;for await(let s of ot(t,e))r=(0,Vp.crc32)(s,r);return r}async function Kp(t,e){let n=Gp(t);for(;!e.aborted;){let r=Zb(t,e);n=await Jb(t,n).catch(()=>n),
-    await Promise.all([r,(0,Hd.setTimeout)(Xb,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function Jb(t,e){let n={},r=!1;for(let o of(await zs(t))?.increments??
-    []){let i=(0,Tr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await w.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Yp(i,{start:a.size,end:d},a.crc)}:a}if(!r)
-    return e;let s=await w.open((0,Tr.join)(t,_r),Bd.constants.O_WRONLY|Bd.constants.O_CREAT,432);try{await s.writeFile(Me(n).padEnd((await s.stat()).size))}finally{
-    await s.close()}return n}async function Zb(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,zb).unref();e.addEventListener("abort",r);let{signal:o}=n;
-    try{for await(let{filename:i}of(0,Hp.watch)(t,{signal:o,persistent:!1}))if(i!==_r)break}catch{await(0,Hd.setTimeout)(Qb,void 0,{signal:o,ref:!1}).catch(()=>{})}
+    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(qp)?"torn":void 0,{position:c,markedWritesEnd:u,isIdle:l,unmarkedSeconds:p}=s;return{
+    files:o,position:c,markedWritesEnd:u,isIdle:l,unmarkedSeconds:p,fault:i,repair:d}}function qp({end:t,size:e,lostBytes:n}){return t<e||n>0}async function tR(t,e,n,r={
+    size:0,crc:0}){let s=(0,_r.join)(e,n),{size:o}=await w.stat(s),i=await eo(s),a=[],d=!1,c=0,u=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
+    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await Ro(s,S,eR)===
+    void 0?u=S.start:(d=!0,t.skip(i-c))}let l=o>=r.size&&await zp(s,{start:0,end:r.size})===r.crc,p=!l&&u<r.size,f=!l&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
+    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Nr="checksums.json",nR=100,rR=6e4,sR=1e3;function Xp(t){return Te(_((0,_r.join)(t,Nr)))??{}}async function zp(t,e,n=0){
+    let r=n;for await(let s of it(t,e))r=(0,Yp.crc32)(s,r);return r}async function Qp(t,e){let n=Xp(t);for(;!e.aborted;){let r=iR(t,e);n=await oR(t,n).catch(()=>n),
+    await Promise.all([r,(0,qd.setTimeout)(nR,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function oR(t,e){let n={},r=!1;for(let o of(await Js(t))?.increments??
+    []){let i=(0,_r.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await w.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await zp(i,{start:a.size,end:d},a.crc)}:a}if(!r)
+    return e;let s=await w.open((0,_r.join)(t,Nr),Vd.constants.O_WRONLY|Vd.constants.O_CREAT,432);try{await s.writeFile(Me(n).padEnd((await s.stat()).size))}finally{
+    await s.close()}return n}async function iR(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,rR).unref();e.addEventListener("abort",r);let{signal:o}=n;
+    try{for await(let{filename:i}of(0,Gp.watch)(t,{signal:o,persistent:!1}))if(i!==Nr)break}catch{await(0,qd.setTimeout)(sR,void 0,{signal:o,ref:!1}).catch(()=>{})}
     clearTimeout(s),e.removeEventListener("abort",r)}var O={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
-    stream4:26,stream5:27},Xp=[O.stream5,O.stream4,O.stream3,O.stream2,O.stream],se={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Nr=9,De=8,Cr=40,Un=class extends Error{};function Vd(){return[Buffer.from("REDIS0009"),Buffer.of(se.end),Buffer.alloc(De)]}var V=class extends Error{};var Lr=class extends Error{constructor(n,r){super(n);this.key=r}key},Ro={fork:11,valkey:80},eR={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
+    stream4:26,stream5:27},Jp=[O.stream5,O.stream4,O.stream3,O.stream2,O.stream],se={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Cr=9,De=8,Lr=40,Un=class extends Error{};function Gd(){return[Buffer.from("REDIS0009"),Buffer.of(se.end),Buffer.alloc(De)]}var V=class extends Error{};var Dr=class extends Error{constructor(n,r){super(n);this.key=r}key},Mo={fork:11,valkey:80},aR={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:O.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:O.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:O.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:O.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Ro.valkey,newestType:O.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:Ro.fork,newestType:O.stream3,hasFieldTtls:!1}]},tR={redis:"8.9",valkey:"10.0"},nR={rdbVersion:9,newestType:O.stream,hasFieldTtls:!1};
-    function qd(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function rR(t){return eR[t.family].find(({since:e})=>Qp(t,e))??nR}function zp(t){return Qp(t,tR[t.family])?Number.POSITIVE_INFINITY:rR(t).rdbVersion}function Qp(t,e){
-    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}var sR={[-1]:1,[-2]:2,[-3]:4},Jp=-4,Dr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    newestType:O.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:O.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Mo.valkey,newestType:O.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:Mo.fork,newestType:O.stream3,hasFieldTtls:!1}]},dR={redis:"8.9",valkey:"10.0"},cR={rdbVersion:9,newestType:O.stream,hasFieldTtls:!1};
+    function Yd(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function lR(t){return aR[t.family].find(({since:e})=>ef(t,e))??cR}function Zp(t){return ef(t,dR[t.family])?Number.POSITIVE_INFINITY:lR(t).rdbVersion}function ef(t,e){
+    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}var uR={[-1]:1,[-2]:2,[-3]:4},tf=-4,Fr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -442,247 +444,247 @@ data:
     this.at)}*time(){return Number((yield*this.take(8)).readBigInt64LE())}*length(){let e=this.byteNow()??(yield*this.byte());if(e<64)return e;if(e<128)return(e&63)<<
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new V(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
-    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Jp)return yield*this.skip(e>=0?e:Zp(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Jp){let r=yield*this.length(),s=yield*this.length();return iR(
-    yield*this.take(r),s)}let n=Zp(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function ef(t,e){let n=new Dr;n.feed(t);let r=e(n).next();if(!r.
-    done)throw new V("a value is truncated");return r.value}function Zp(t){let e=sR[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var oR=88;
-    function iR(t,e){if(e<0||e>oR*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
+    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==tf)return yield*this.skip(e>=0?e:nf(e));let n=yield*this.length();yield*this.
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===tf){let r=yield*this.length(),s=yield*this.length();return fR(
+    yield*this.take(r),s)}let n=nf(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function rf(t,e){let n=new Fr;n.feed(t);let r=e(n).next();if(!r.
+    done)throw new V("a value is truncated");return r.value}function nf(t){let e=uR[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var pR=88;
+    function fR(t,e){if(e<0||e>pR*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new V("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var W_=64*
-    1024;function Gd(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Nr))?.[1]);if(!(e>0))throw new V("the file is not an RDB file");return e}function*tf(t,e){
-    for(Gd(yield*t.take(Nr));(yield*t.byte())===se.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Fr=512;function Yd(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=aR(t),[s,o,i]=["redi\
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var G_=64*
+    1024;function Kd(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Cr))?.[1]);if(!(e>0))throw new V("the file is not an RDB file");return e}function*sf(t,e){
+    for(Kd(yield*t.take(Cr));(yield*t.byte())===se.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var jr=512;function Xd(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=mR(t),[s,o,i]=["redi\
     s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
-    get("repl-id")}}function aR(t){let e=new Map;try{ef(t,n=>tf(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function nf(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
-    exec(t)??[];if(!(!e||!n))return qd(n,/^valkey/i.test(e)?n:void 0)}function rf(t,e,n){if(dR(e,n))return;let r=e.writer??"another engine";return`${t} was written \
-    by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function dR({
-    magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=zp(n):t==="REDIS"&&e<=Ro.fork}var ae="dump.rdb",cR=255,lR=9;async function ue(t){let[e,n]=[(0,ln.join)(t,"redis",le),(0,ln.join)(t,"redis",ae)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
+    get("repl-id")}}function mR(t){let e=new Map;try{rf(t,n=>sf(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function of(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
+    exec(t)??[];if(!(!e||!n))return Yd(n,/^valkey/i.test(e)?n:void 0)}function af(t,e,n){if(hR(e,n))return;let r=e.writer??"another engine";return`${t} was written \
+    by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function hR({
+    magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=Zp(n):t==="REDIS"&&e<=Mo.fork}var ae="dump.rdb",yR=255,gR=9;async function le(t){let[e,n]=[(0,ln.join)(t,"redis",ce),(0,ln.join)(t,"redis",ae)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&w.existsSync(dn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Fe({format:t,
-    path:e},n,r){if(t==="snapshot"){let{replicationId:d,offset:c=0}=Yd(await wt(e,0,Fr))??{},l=d?{replicationId:d,offset:c}:void 0,u={...Np,offset:c};return{base:e,
-    increments:[],position:u,snapshot:l,...await sf(e,n)}}let s=await vt(e),o=s.base&&(0,ln.join)(e,s.base),{files:i,...a}=await qp(e,s.increments,r);return s.fault?
-    {base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,...a,...o&&await sf(o,n)}}async function sf(t,e){let n=(0,ln.basename)(t),{size:r}=await w.
-    stat(t);if(r===0)return{fault:`${n} is empty`};let s=Yd(await wt(t,0,Fr));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=nf(e),i=o&&
-    rf(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await wt(t,Math.max(0,r-lR),1);return a===cR?{}:{fault:`${n} is truncated`}}async function je({format:t,path:e}){
+    path:e},n,r){if(t==="snapshot"){let{replicationId:d,offset:c=0}=Xd(await wt(e,0,jr))??{},u=d?{replicationId:d,offset:c}:void 0,l={...Dp,offset:c};return{base:e,
+    increments:[],position:l,snapshot:u,...await df(e,n)}}let s=await vt(e),o=s.base&&(0,ln.join)(e,s.base),{files:i,...a}=await Kp(e,s.increments,r);return s.fault?
+    {base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,...a,...o&&await df(o,n)}}async function df(t,e){let n=(0,ln.basename)(t),{size:r}=await w.
+    stat(t);if(r===0)return{fault:`${n} is empty`};let s=Xd(await wt(t,0,jr));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=of(e),i=o&&
+    af(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await wt(t,Math.max(0,r-gR),1);return a===yR?{}:{fault:`${n} is truncated`}}async function je({format:t,path:e}){
     let n=t==="snapshot"?[""]:(await w.readdir(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await w.stat((0,ln.join)(e,s)).catch(i=>{
-    if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var of=require("node:crypto"),pe=require("node:path");var Kd=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Eo="note.json";async function af(t,e){let n=(0,pe.join)(t,"redis");await xr((0,pe.join)(n,
-    ae),(0,pe.join)(n,e)),await ye(n)}async function Bn(t,e,n){let r=n??await ue(t);if(!r)return;let s=(0,pe.join)(t,"redis");for(let i of await w.readdir(s))if(/^replaced-[^.]*$/.
-    test(i)&&await je(Hn((0,pe.join)(s,i)))===await je(r)){await ye(s);return}let o=Ao(i=>(0,pe.join)(s,e+i));for(let i of await df(r))await Ut(i);return await Xd(r,
-    o,!0),o}async function Xd(t,e,n,r){let s=r??await un(t);await Wt(e,async o=>{for(let i of await df(t))await(n?xr:w.link)(i,(0,pe.join)(o,(0,pe.basename)(i)));if(await un(
-    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!jd(o))throw o})}async function un(t){return t?.format!=="snapshot"?t&&he((0,pe.join)(
-    t.path,Se)):`${(await w.stat(t.path)).size} ${(await wt(t.path,0,Fr)).toString("latin1")}`}async function df({format:t,path:e}){if(t==="snapshot")return[e];let{
-    base:n,increments:r}=await vt(e);return[Se,n??[],r].flat().map(s=>(0,pe.join)(e,s))}async function cf(t,e){let n=(0,pe.join)(t,"redis",e);if((0,pe.basename)(e)!==
-    e||!Kd.test(e)||!w.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
-    ile, so it cannot be restored.`);return(await w.stat(n)).isDirectory()?Hn(n):{format:"snapshot",path:n}}function Hn(t){let e=(0,pe.join)(t,ae);return w.existsSync(
-    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function jr(t,e,n){let r=(0,pe.join)(t,"redis"),s=Ao(o=>(0,pe.join)(r,n+o));return await w.rename(
-    (0,pe.join)(r,e),s),await ye(r),s}async function At(t,e){await w.rm(await jr(t,e,`temp-${(0,of.randomUUID)()}.aof`),{recursive:!0,force:!0})}function Ao(t){let e=t(
-    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var zd=require("node:fs"),pn=require("node:path");var Mo="redis.received",uR=512;function $r(t){return Te(he((0,pn.join)(t,Mo)))}async function lf(t,e,n){let r=await w.open((0,pn.join)(t,Mo),zd.constants.O_WRONLY|
-    zd.constants.O_CREAT,432);try{await r.writeFile(Me(e).padEnd(uR)),n&&await r.sync()}finally{await r.close()}n&&await ye(t)}async function Oo(t){w.existsSync((0,pn.join)(
-    t,Mo))&&await Ce((0,pn.join)(t,Mo),!1)}async function xo(t,e){let n=$r(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,...o}=n;if((0,pn.basename)(
-    e.base)!==r)return o;let i=e.increments.reduce((a,{end:d})=>a+d,(await w.stat(e.base)).size);return{...o,offset:o.offset+i-s}}var ne=require("node:path");var uf=require("node:fs/promises"),Wr=require("node:path");async function pf(t){await vf(t,{files:await Qd(t)})}async function ff(t){let e=(0,Wr.join)(t,"redis");await w.rm((0,Wr.join)(e,ae),{force:!0});let{bavail:n,bsize:r}=await(0,uf.statfs)(
-    e);return n*r}function mf(t,e){return vf(t,{reason:e})}async function hf(t){w.existsSync(Pr(t))&&await Ce(Pr(t),!1)}async function yf(t,e){let{files:n,reason:r}=Sf(
-    t);if(!n)return{whyNoSnapshot:r};if(n!==await Qd(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await Fe(
-    Jd(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function gf(t,e){let{files:n}=Sf(t),r=Jd(t);if(!(!n||!w.existsSync(
-    r.path))&&!(!e&&n===await Qd(t).catch(()=>"")))return Bn(t,"replaced-last-snapshot",r)}function Sf(t){return Te(_(Pr(t)))??{}}function vf(t,e){return Z(Pr(t),Me(
-    e))}async function Qd(t){let e=await je({format:"append-only",path:(0,Wr.join)(t,"redis",le)});return`${await je(Jd(t))} ${e}`}function Jd(t){return{format:"sna\
-    pshot",path:(0,Wr.join)(t,"redis",ae)}}var pR=65536,fR=/^temp-.*\.(rdb|aof|manifest)$/,mR=8*2**20,Po=`${le}.salvaged`,wf=`${ae}.superseded`,fn="appendonly.aof.1.base.rdb",mn="appendonly.aof.1.incr.ao\
+    if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var cf=require("node:crypto"),ue=require("node:path");var zd=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Oo="note.json";async function lf(t,e){let n=(0,ue.join)(t,"redis");await Pr((0,ue.join)(n,
+    ae),(0,ue.join)(n,e)),await ye(n)}async function Bn(t,e,n){let r=n??await le(t);if(!r)return;let s=(0,ue.join)(t,"redis");for(let i of await w.readdir(s))if(/^replaced-[^.]*$/.
+    test(i)&&await je(Hn((0,ue.join)(s,i)))===await je(r)){await ye(s);return}let o=xo(i=>(0,ue.join)(s,e+i));for(let i of await uf(r))await Ut(i);return await Qd(r,
+    o,!0),o}async function Qd(t,e,n,r){let s=r??await un(t);await Wt(e,async o=>{for(let i of await uf(t))await(n?Pr:w.link)(i,(0,ue.join)(o,(0,ue.basename)(i)));if(await un(
+    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!xr(o))throw o})}async function un(t){return t?.format!=="snapshot"?t&&he((0,ue.join)(
+    t.path,Se)):`${(await w.stat(t.path)).size} ${(await wt(t.path,0,jr)).toString("latin1")}`}async function uf({format:t,path:e}){if(t==="snapshot")return[e];let{
+    base:n,increments:r}=await vt(e);return[Se,n??[],r].flat().map(s=>(0,ue.join)(e,s))}async function pf(t,e){let n=(0,ue.join)(t,"redis",e);if((0,ue.basename)(e)!==
+    e||!zd.test(e)||!w.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
+    ile, so it cannot be restored.`);return(await w.stat(n)).isDirectory()?Hn(n):{format:"snapshot",path:n}}function Hn(t){let e=(0,ue.join)(t,ae);return w.existsSync(
+    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function $r(t,e,n){let r=(0,ue.join)(t,"redis"),s=xo(o=>(0,ue.join)(r,n+o));return await w.rename(
+    (0,ue.join)(r,e),s),await ye(r),s}async function At(t,e){await w.rm(await $r(t,e,`temp-${(0,cf.randomUUID)()}.aof`),{recursive:!0,force:!0})}function xo(t){let e=t(
+    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var Jd=require("node:fs"),pn=require("node:path");var Po="redis.received",SR=512;function Wr(t){return Te(he((0,pn.join)(t,Po)))}async function ff(t,e,n){let r=await w.open((0,pn.join)(t,Po),Jd.constants.O_WRONLY|
+    Jd.constants.O_CREAT,432);try{await r.writeFile(Me(e).padEnd(SR)),n&&await r.sync()}finally{await r.close()}n&&await ye(t)}async function ko(t){w.existsSync((0,pn.join)(
+    t,Po))&&await Ce((0,pn.join)(t,Po),!1)}async function Io(t,e){let n=Wr(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,...o}=n;if((0,pn.basename)(
+    e.base)!==r)return o;let i=e.increments.reduce((a,{end:d})=>a+d,(await w.stat(e.base)).size);return{...o,offset:o.offset+i-s}}var ne=require("node:path");var mf=require("node:fs/promises"),Ur=require("node:path");async function hf(t){await Rf(t,{files:await Zd(t)})}async function yf(t){let e=(0,Ur.join)(t,"redis");await w.rm((0,Ur.join)(e,ae),{force:!0});let{bavail:n,bsize:r}=await(0,mf.statfs)(
+    e);return n*r}function gf(t,e){return Rf(t,{reason:e})}async function Sf(t){w.existsSync(kr(t))&&await Ce(kr(t),!1)}async function vf(t,e){let{files:n,reason:r}=bf(
+    t);if(!n)return{whyNoSnapshot:r};if(n!==await Zd(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await Fe(
+    ec(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function wf(t,e){let{files:n}=bf(t),r=ec(t);if(!(!n||!w.existsSync(
+    r.path))&&!(!e&&n===await Zd(t).catch(()=>"")))return Bn(t,"replaced-last-snapshot",r)}function bf(t){return Te(_(kr(t)))??{}}function Rf(t,e){return Z(kr(t),Me(
+    e))}async function Zd(t){let e=await je({format:"append-only",path:(0,Ur.join)(t,"redis",ce)});return`${await je(ec(t))} ${e}`}function ec(t){return{format:"sna\
+    pshot",path:(0,Ur.join)(t,"redis",ae)}}var vR=65536,wR=/^temp-.*\.(rdb|aof|manifest)$/,bR=8*2**20,To=`${ce}.salvaged`,Ef=`${ae}.superseded`,fn="appendonly.aof.1.base.rdb",mn="appendonly.aof.1.incr.ao\
     f",Vn=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,ne.join)(e,"redis"),this.aofDir=(0,ne.join)(
-    this.dir,le)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await Zd(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
+    this.dir,ce)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await tc(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
-    s.base===(0,ne.join)(this.dir,ae))return o;let d=await gf(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await w.
-    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=mR||void 0;return{...o,data:{...o.data,isLarge:l,...await yf(this.dataDir,e)}}}async read(e,n,r){
+    s.base===(0,ne.join)(this.dir,ae))return o;let d=await wf(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await w.
+    stat(s.base)).size:0,u=s.increments.reduce((l,{size:p})=>l+p,c)>=bR||void 0;return{...o,data:{...o.data,isLarge:u,...await vf(this.dataDir,e)}}}async read(e,n,r){
     let s=(0,ne.join)(this.aofDir,Se);for(;;){let o=he(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),he(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
-    persistent)return[];await hf(this.dataDir);let s=(0,ne.join)(this.dir,Po),o=w.existsSync(s),i=await ue(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
+    persistent)return[];await Sf(this.dataDir);let s=(0,ne.join)(this.dir,To),o=w.existsSync(s),i=await le(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
     aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await je(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
     format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await w.rename(s,this.aofDir),await ye(this.dir),this.log(g("data-salvaged",
-    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),l=dn(this.dataDir);w.existsSync(l)===c&&await Ce(l,!c);let u=(0,ne.join)(this.dir,ae);return n&&
-    !o?((n==="nothing"||!e.snapshot)&&await w.rm(u,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(u)&&await w.rename(u,(0,ne.join)(this.dir,wf)),["a\
+    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),u=dn(this.dataDir);w.existsSync(u)===c&&await Ce(u,!c);let l=(0,ne.join)(this.dir,ae);return n&&
+    !o?((n==="nothing"||!e.snapshot)&&await w.rm(l,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(l)&&await w.rename(l,(0,ne.join)(this.dir,Ef)),["a\
     ppendonly yes"]):[]}get isConverting(){return this.snapshots&&!w.existsSync(dn(this.dataDir))&&w.existsSync(this.aofDir)}get hasSnapshot(){return w.existsSync((0,ne.join)(
-    this.dir,ae))}async finishConversion(){await ye(this.dir),await Ce(dn(this.dataDir),!0);for(let e of[le,wf])await w.rm((0,ne.join)(this.dir,e),{recursive:!0,force:!0});
-    this.log(g("data-converted",{from:le,to:ae}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ne.join)(this.
+    this.dir,ae))}async finishConversion(){await ye(this.dir),await Ce(dn(this.dataDir),!0);for(let e of[ce,Ef])await w.rm((0,ne.join)(this.dir,e),{recursive:!0,force:!0});
+    this.log(g("data-converted",{from:ce,to:ae}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ne.join)(this.
     dir,`${ae}.damaged`)}].find(({path:n})=>w.existsSync(n))}async restoreSetAside(){let e=this.damagedSource();if(!e||!w.existsSync(Le(this.dataDir,"incomplete")))
     return;let n=e.path.replace(/\.damaged$/,"");return await w.rm(this.aofDir,{recursive:!0,force:!0}),await w.rename(e.path,n),await ye(this.dir),n}async check(e,n,r){
-    let s=w.existsSync(Le(this.dataDir,"incomplete")),o=this.persistent?await ue(this.dataDir):void 0;if(!o)return{data:{there:!1,position:kr,...await this.checkSetAside(
+    let s=w.existsSync(Le(this.dataDir,"incomplete")),o=this.persistent?await le(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Ir,...await this.checkSetAside(
     r)},fingerprint:""};let i=await je(o),a=await Fe(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
-     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?he(Le(this.dataDir,"outdated")):void 0,f=Dn(a.base&&(0,ne.basename)(a.base))>
-    Dn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:kr,b=this.repairOf(o,a),A=o.format==="snapshot"||void 0,v={there:y,position:S,isSnapshot:A,outdated:m,repair:b,
-    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},E=y?await xo(this.dataDir,a):void 0;return{data:{...v,...E&&{received:E}},fingerprint:i,checked:a}}async checkSetAside(e){
+     of the redis container)`,{foreign:u,fault:l=d?c:void 0}=a,p=o.format==="append-only"?he(Le(this.dataDir,"outdated")):void 0,f=Dn(a.base&&(0,ne.basename)(a.base))>
+    Dn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:Ir,b=this.repairOf(o,a),A=o.format==="snapshot"||void 0,v={there:y,position:S,isSnapshot:A,outdated:m,repair:b,
+    fault:l,foreign:u,...!y&&await this.checkSetAside(r)},E=y?await Io(this.dataDir,a):void 0;return{data:{...v,...E&&{received:E}},fingerprint:i,checked:a}}async checkSetAside(e){
     let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await Fe(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
     snapshots&&!w.existsSync(dn(this.dataDir)))return"shortened";let r=he(an(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){
     await Z(an(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,ne.join)(this.aofDir,r),d=o<s?(0,ne.join)(this.dir,`${r}\
-    .${o}-${s}.torn`):void 0;d&&await Z(d,ot(a,{start:o,end:s})),await Ce((0,ne.join)(this.aofDir,_r),!1);let c=await w.open(a,"r+");try{await c.truncate(o),await c.
+    .${o}-${s}.torn`):void 0;d&&await Z(d,it(a,{start:o,end:s})),await Ce((0,ne.join)(this.aofDir,Nr),!1);let c=await w.open(a,"r+");try{await c.truncate(o),await c.
     sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incom\
-    plete";for(let s of[le,ae]){let o=i=>(0,ne.join)(this.dir,`${s}${i}.${r}`);n?w.existsSync(o(""))&&await w.rename(o(""),Ao(o)):await w.rm(o(""),{recursive:!0,force:!0})}
+    plete";for(let s of[ce,ae]){let o=i=>(0,ne.join)(this.dir,`${s}${i}.${r}`);n?w.existsSync(o(""))&&await w.rename(o(""),xo(o)):await w.rm(o(""),{recursive:!0,force:!0})}
     await w.rename(e,`${e}.${r}`),await w.rm(Le(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){
-    await Ce(Le(this.dataDir,"outdated"),!1),await Wt(this.aofDir,async n=>{await xr(e,(0,ne.join)(n,fn)),await Z((0,ne.join)(n,mn),""),await Z((0,ne.join)(n,Se),Fn(
-    {base:fn,increments:[mn]}))}),await w.rm(e),this.log(g("data-converted",{from:ae,to:le}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.
-    readdir(n).catch(()=>[])){let s=r===Po||!this.persistent&&n===this.dir&&r===ae;if(!fR.test(r)&&!s)continue;let o=(0,ne.join)(n,r),{size:i}=await w.stat(o).catch(
-    ()=>({size:0}));await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function Zd(t){
-    let e=(0,ne.join)(t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(pR)).finally(()=>n.close())}catch(n){
+    await Ce(Le(this.dataDir,"outdated"),!1),await Wt(this.aofDir,async n=>{await Pr(e,(0,ne.join)(n,fn)),await Z((0,ne.join)(n,mn),""),await Z((0,ne.join)(n,Se),Fn(
+    {base:fn,increments:[mn]}))}),await w.rm(e),this.log(g("data-converted",{from:ae,to:ce}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.
+    readdir(n).catch(()=>[])){let s=r===To||!this.persistent&&n===this.dir&&r===ae;if(!wR.test(r)&&!s)continue;let o=(0,ne.join)(n,r),{size:i}=await w.stat(o).catch(
+    ()=>({size:0}));await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function tc(t){
+    let e=(0,ne.join)(t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(vR)).finally(()=>n.close())}catch(n){
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
-     not full`)}finally{await w.rm(e,{force:!0}).catch(()=>{})}}var ko=`${le}.staged`;function bf(t,e){return Wt((0,Mt.join)(t,"redis",ko),e)}function Ur(t){return w.existsSync((0,Mt.join)(t,"redis",ko))}async function Io(t){
-    Ur(t)&&await At(t,ko)}async function Rf(t,e,n){let r=(0,Mt.join)(t,"redis"),s=e.there&&e.fault===void 0?await ue(t):void 0,o=s&&await Bn(t,`replaced-in-epoch-${n}`);
-    if(await Z(an(t),"shortened"),await Oo(t),s)for(let i of[s.format==="snapshot"?le:ae,(0,Mt.basename)(s.path)])w.existsSync((0,Mt.join)(r,i))&&await At(t,i);return await w.
-    rename((0,Mt.join)(r,ko),(0,Mt.join)(r,Po)),o}function To({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":hR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function hR(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=yR){return{memory:t,orders:[],needs:n,why:e}}var yR={};function Br(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
-    return`${To({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
-    erver that has data."}function hn(t){let e=Et(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function Ef(t){if(M(t))return t.override?t.plan.
-    ordinal:T(t).find(({hasOverride:e})=>e)?.ordinal}function Af(t,e){if(!hn(t))return!1;if(Et(t)?.loadsCopy)return!e.position?.stream;if(Of(t,e)!==void 0)return!1;
-    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!T(t).some(n)}function Mf(t,e){let n=t.
-    promoteOrdered&&!e.isPreparing?Of(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...h(
-    void 0,n),orders:[{do:"forget-promote"}],log:r}}function Of(t,e){return Br(e,T(t),t.override?.acceptsEmpty||!M(t))}var ec=3e4,gR=36e4;function $e(t){return(0,xf.join)(t,"override.json")}function Pf(t,e){return Nn($e(t),Me(e))}var _o=class{constructor(e,n,r){this.settings=e;this.
+     not full`)}finally{await w.rm(e,{force:!0}).catch(()=>{})}}var _o=`${ce}.staged`;function Af(t,e){return Wt((0,Mt.join)(t,"redis",_o),e)}function Br(t){return w.existsSync((0,Mt.join)(t,"redis",_o))}async function No(t){
+    Br(t)&&await At(t,_o)}async function Mf(t,e,n){let r=(0,Mt.join)(t,"redis"),s=e.there&&e.fault===void 0?await le(t):void 0,o=s&&await Bn(t,`replaced-in-epoch-${n}`);
+    if(await Z(an(t),"shortened"),await ko(t),s)for(let i of[s.format==="snapshot"?ce:ae,(0,Mt.basename)(s.path)])w.existsSync((0,Mt.join)(r,i))&&await At(t,i);return await w.
+    rename((0,Mt.join)(r,_o),(0,Mt.join)(r,To)),o}function Co({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
+    The ${e.keys===void 0?"data":RR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function RR(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=ER){return{memory:t,orders:[],needs:n,why:e}}var ER={};function Hr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    return`${Co({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
+    erver that has data."}function hn(t){let e=Et(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function Of(t){if(M(t))return t.override?t.plan.
+    ordinal:T(t).find(({hasOverride:e})=>e)?.ordinal}function xf(t,e){if(!hn(t))return!1;if(Et(t)?.loadsCopy)return!e.position?.stream;if(kf(t,e)!==void 0)return!1;
+    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!T(t).some(n)}function Pf(t,e){let n=t.
+    promoteOrdered&&!e.isPreparing?kf(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...h(
+    void 0,n),orders:[{do:"forget-promote"}],log:r}}function kf(t,e){return Hr(e,T(t),t.override?.acceptsEmpty||!M(t))}var nc=3e4,AR=36e4;function $e(t){return(0,If.join)(t,"override.json")}function Tf(t,e){return Nn($e(t),Me(e))}var Lo=class{constructor(e,n,r){this.settings=e;this.
     log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Te(_($e(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(g("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
-    let i=[n,...Q(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
-    ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
-    s,e,n,r);return l?this.close(l):{...s,isStaged:Ur(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
+    let i=[n,...Q(e)].map(({term:l})=>l),a=({epoch:l,master:p,isWritable:f})=>f&&p!==void 0&&l>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
+    ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let u=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
+    s,e,n,r);return u?this.close(u):{...s,isStaged:Br(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
     Server ${o} has returned.`;let i=M(n)?void 0:R(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
-    wn"&&s-e.unixMs<gR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=ec?"No election was possible.":e.loadsCopy?void 0:Br(r,Q(n),e.acceptsEmpty))}close(e){
-    q($e(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var Lf=require("node:crypto"),nc=require("node:path");var kf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    wn"&&s-e.unixMs<AR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=nc?"No election was possible.":e.loadsCopy?void 0:Hr(r,Q(n),e.acceptsEmpty))}close(e){
+    q($e(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var jf=require("node:crypto"),sc=require("node:path");var _f={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},qn="\
-    propagation-error-behavior";function No(t){return t?"ignore":"panic-on-replicas"}function If(t){return t===qn||Object.hasOwn(kf,t)}var Tf="down-after-millisecon\
-    ds";function _f(t){let e=new Map(Object.entries(kf));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());return e}function Nf(t,e){
-    let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function Hr(t,e){
-    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var tc="agent:local",SR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",vR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
-    "+sync","+replconf"]},wR="replica:backing-off",Df="local-password",bR=3e3,Cf=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Ff(t){let e=(0,Lf.randomBytes)(
-    24).toString("hex");return G((0,nc.join)(t,Df),e),`user ${tc} on #${rt(e)} ${SR}`}var Co=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
-    settings;this.link=new Ee({...en(e,r,"role"),keys:{user:tc,get used(){return _((0,nc.join)(s,Df))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
+    propagation-error-behavior";function Do(t){return t?"ignore":"panic-on-replicas"}function Nf(t){return t===qn||Object.hasOwn(_f,t)}var Cf="down-after-millisecon\
+    ds";function Lf(t){let e=new Map(Object.entries(_f));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());return e}function Df(t,e){
+    let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function Vr(t,e){
+    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var rc="agent:local",MR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",OR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
+    "+sync","+replconf"]},xR="replica:backing-off",$f="local-password",PR=3e3,Ff=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Wf(t){let e=(0,jf.randomBytes)(
+    24).toString("hex");return G((0,sc.join)(t,$f),e),`user ${rc} on #${st(e)} ${MR}`}var Fo=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
+    settings;this.link=new Ee({...en(e,r,"role"),keys:{user:rc,get used(){return _((0,sc.join)(s,$f))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
     ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.epoch===
-    e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[Cf]:[],{epoch:d}=this.currentLogin(),c=o.
-    strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let l=["ACL","DELUSER",...this.replicaUsers(
-    d)];this.send(e.staysMaster?[l]:[l,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let l=r?[this.detach(),Cf]:[],p=[...this.replicaUsers(e.epoch),...this.
-    replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?[...c,["REPLICAOF","NO","ONE"]]:l],s)}else{let l=o.strict?[]:this.replicaUsers(
-    "any").map(u=>this.admitReplicas(u));this.send([...l,this.login(e),["REPLICAOF",n,String(i.redisPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
+    e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[Ff]:[],{epoch:d}=this.currentLogin(),c=o.
+    strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let u=["ACL","DELUSER",...this.replicaUsers(
+    d)];this.send(e.staysMaster?[u]:[u,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let u=r?[this.detach(),Ff]:[],p=[...this.replicaUsers(e.epoch),...this.
+    replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?[...c,["REPLICAOF","NO","ONE"]]:u],s)}else{let u=o.strict?[]:this.replicaUsers(
+    "any").map(l=>this.admitReplicas(l));this.send([...u,this.login(e),["REPLICAOF",n,String(i.redisPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
     if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{settings:o,passwords:i}=this.context,{user:a="",
     password:d=""}=Y(o,"replication",i.used),c=["CONFIG","SET","masteruser",a,"masterauth",d];this.send([c,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){
     let{plan:r,settings:s,passwords:o}=this.context,{password:i="none"}=Y(s,"replication",o.used),a=this.replicaUser(r.strict?e:"any",this.currentLogin().requiredLineage);
-    return["CONFIG","SET","masteruser",n?wR:a,"masterauth",i]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?
+    return["CONFIG","SET","masteruser",n?xR:a,"masterauth",i]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?
     `:${n}`:""}`}replicaUsers(e){return[this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){return["REPLICAOF",this.context.plan.me,String(
-    md)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].filter(d=>d!==void 0),o=s.map(d=>St(d,"replication")),i=this.context.settings.users?.
-    default==="closed"?o:[...s,...o],a=i.length>0?i.map(d=>`#${rt(d)}`):["nopass"];return["ACL","SETUSER",e,"on","resetpass",...a,...vR[this.context.settings.engine]]}send(e,n,r=!1){
-    this.changes++;let s=["CONFIG","SET",qn,No(r)],o=[["CLIENT","KILL","USER",tc,"SKIPME","yes"],s,...e];this.link.runAll(o,bR).then(i=>n(i?"done":"failed"))}};var RR=500;function $f(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Lo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
-    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Lo,`${o.fault}`);let a=n&&!Et(t)?ER(t,n):void 0,d=o.there&&o.fault!==
-    void 0&&n?.choice?.position.epoch!==0;if(!n||!(nn(n)&&!d||a!==void 0||!M(t)))return{...h(Lo,rc,{servers:200,sentinels:200}),again:200};let c=k(t.servers.get(a??
-    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<RR)return{...h(Lo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
-    MR(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
-    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",
-    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var rc="there is no master yet",Lo={};function ER(t,e){let n=rn(e)?.master,r=D(t,
-    n);if(r===void 0||n===e.ordinal)return;let s=k(t.servers.get(r),t.now-F);return j(t,n)?.isLeading||s?.role==="master"?r:void 0}var AR=1e3,jf=50,sc="the replica \
-    had skipped a replicated command";function Wf(t,e){let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
+    gd)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].filter(d=>d!==void 0),o=s.map(d=>St(d,"replication")),i=this.context.settings.users?.
+    default==="closed"?o:[...s,...o],a=i.length>0?i.map(d=>`#${st(d)}`):["nopass"];return["ACL","SETUSER",e,"on","resetpass",...a,...OR[this.context.settings.engine]]}send(e,n,r=!1){
+    this.changes++;let s=["CONFIG","SET",qn,Do(r)],o=[["CLIENT","KILL","USER",rc,"SKIPME","yes"],s,...e];this.link.runAll(o,PR).then(i=>n(i?"done":"failed"))}};var kR=500;function Bf(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(jo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
+    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(jo,`${o.fault}`);let a=n&&!Et(t)?IR(t,n):void 0,d=o.there&&o.fault!==
+    void 0&&n?.choice?.position.epoch!==0;if(!n||!(nn(n)&&!d||a!==void 0||!M(t)))return{...h(jo,oc,{servers:200,sentinels:200}),again:200};let c=k(t.servers.get(a??
+    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<kR)return{...h(jo,"querying the master",{servers:200}),again:100};let{substitute:u,whyFullSync:l}=a===void 0?{}:
+    _R(t,c),p=lt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:u});let f={epoch:n.ballot.epoch,loads:u,
+    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return l!==void 0&&m.push(g("full-sync-needed",
+    {},l)),{...h({startedAt:s,substitute:u},"starting the server"),orders:p,log:m}}var oc="there is no master yet",jo={};function IR(t,e){let n=rn(e)?.master,r=D(t,
+    n);if(r===void 0||n===e.ordinal)return;let s=k(t.servers.get(r),t.now-F);return j(t,n)?.isLeading||s?.role==="master"?r:void 0}var TR=1e3,Uf=50,ic="the replica \
+    had skipped a replicated command";function Hf(t,e){let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
     n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made t\
-    he replica writable":e?.skipped?sc:T(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function MR(t,e){
-    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!ct(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
+    he replica writable":e?.skipped?ic:T(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function _R(t,e){
+    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!lt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
     1<(e.backlogStart??1/0)&&(o="the master's backlog no longer has the missed writes. Raise replicationBacklog"):o="the master has restarted, or has changed more t\
-    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function Vr(t,e){return e!==void 0&&Qe(t)&&R(
-    t)?.linkDownMs===1/0}function Do(t,e){let n=R(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function Uf(t,e){
-    let n=R(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(Do(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
+    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function qr(t,e){return e!==void 0&&Qe(t)&&R(
+    t)?.linkDownMs===1/0}function $o(t,e){let n=R(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function Vf(t,e){
+    let n=R(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if($o(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
     written the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[
     g("full-sync-needed",{},"the master has refused a partial resync. Its log has the reason")];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.
-    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:jf});let o=t.now-s>=AR,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
-    e;return{...h(a,"enabling the AOF",{own:jf}),orders:i}}var Bf=2**20,OR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,Hf="the server was killed before it had saved a snapshot. If that happens in every update, r\
-    aise pod.terminationGracePeriod",Fo=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
+    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:Uf});let o=t.now-s>=TR,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
+    e;return{...h(a,"enabling the AOF",{own:Uf}),orders:i}}var qf=2**20,NR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,Gf="the server was killed before it had saved a snapshot. If that happens in every update, r\
+    aise pod.terminationGracePeriod",Wo=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
     let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
-    r(g("snapshot-skipped",{},o)),await mf(n.dataDir,o??Hf)}async finish(){let{settings:e,log:n}=this.context;if(this.requestedToken){if(!this.lifecycle.hasExitedCleanly(
-    this.requestedToken))return n(g("snapshot-skipped",{},Hf));await pf(e.dataDir),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory",
-    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ie(n)}`;if(this.context.settings.engine==="redis"&&OR.test(String(n.reply)))
-    return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=z(String(n.reply)),s=await ff(this.context.settings.dataDir),[o,i]=[Number(r.
-    get("used_memory"))/Bf,s/Bf];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
+    r(g("snapshot-skipped",{},o)),await gf(n.dataDir,o??Gf)}async finish(){let{settings:e,log:n}=this.context;if(this.requestedToken){if(!this.lifecycle.hasExitedCleanly(
+    this.requestedToken))return n(g("snapshot-skipped",{},Gf));await hf(e.dataDir),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory",
+    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ie(n)}`;if(this.context.settings.engine==="redis"&&NR.test(String(n.reply)))
+    return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=z(String(n.reply)),s=await yf(this.context.settings.dataDir),[o,i]=[Number(r.
+    get("used_memory"))/qf,s/qf];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
     send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${Ie(a)}`;this.requestedToken=e}async send(e){return this.servers.
-    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Gn=require("node:crypto"),Gf=require("node:events"),Wo=require("node:net"),Yf=require("node:tls");var Vf=require("node:tls"),xR=22,PR=4e3;function jo(t,e,n){let r=setTimeout(()=>t.destroy(),PR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
-    pause().unshift(s);let o=s[0]===xR,i=o?new Vf.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var kR=200,IR=4e3,TR=16384,Kf=256,qf=16,_R=/^[0-9a-f]{32}$/,$o=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(Rt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
-    this.server=(0,Wo.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Kf,await(0,Gf.once)(this.server.listen({port:this.props.port,host:e}),
+    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Gn=require("node:crypto"),Xf=require("node:events"),Ho=require("node:net"),zf=require("node:tls");var Yf=require("node:tls"),CR=22,LR=4e3;function Uo(t,e,n){let r=setTimeout(()=>t.destroy(),LR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
+    pause().unshift(s);let o=s[0]===CR,i=o?new Yf.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var DR=200,FR=4e3,jR=16384,Qf=256,Kf=16,$R=/^[0-9a-f]{32}$/,Bo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(Rt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
+    this.server=(0,Ho.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Qf,await(0,Xf.once)(this.server.listen({port:this.props.port,host:e}),
     "listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.
     refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.
-    broadcast(""),mo).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
+    broadcast(""),yo).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
     extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.sessions)n.send(e)}accept(e){let{tls:n}=this.props;
-    if(!n){this.open(e);return}jo(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
-    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,Yf.connect)({...n,...r}):(0,Wo.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
-    s.destroy(),Sr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),kR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new oc(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=NR(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    if(!n){this.open(e);return}Uo(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
+    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,zf.connect)({...n,...r}):(0,Ho.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
+    s.destroy(),Sr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),DR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new ac(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=WR(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
-    oc=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
+    ac=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Gn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=Rt,this.silentMs>IR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>TR)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(_R.
+    `)}heartbeat(){this.silentMs+=Rt,this.silentMs>FR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>jR)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if($R.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Gn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
-    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+qf){let i=Array.from({length:qf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
+    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Kf){let i=Array.from({length:Kf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Gn.createHmac)("sha256",i).update(o).digest("base64url"))}};function NR(t,e){
-    let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,l=a.settled??
-    {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c(Cn(Date.now())))||![r,l.size,...d].every(c(Kf))||!e(r))throw new Error("the report is inv\
-    alid");return n}var mm=require("node:crypto");var Xf=["active","standby","demoted","fenced"];function ic(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function zf(t,e){
-    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function lt(t){let e=t.flatMap(n=>n?.writer??[]);
-    return e.find(n=>e.every(r=>ic(n,r)>=0))}function Qf(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Jf(t){let{version:e,role:n,term:r,
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Gn.createHmac)("sha256",i).update(o).digest("base64url"))}};function WR(t,e){
+    let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,u=a.settled??
+    {size:s,epoch:0};if(![o,i,u,...a.proposed].map(({epoch:f})=>f).every(c(Cn(Date.now())))||![r,u.size,...d].every(c(Qf))||!e(r))throw new Error("the report is inv\
+    alid");return n}var gm=require("node:crypto");var Jf=["active","standby","demoted","fenced"];function dc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function Zf(t,e){
+    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function ut(t){let e=t.flatMap(n=>n?.writer??[]);
+    return e.find(n=>e.every(r=>dc(n,r)>=0))}function em(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function tm(t){let{version:e,role:n,term:r,
     pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function yn(t){return t?.pair!==
-    void 0}function CR({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function ac(t){return t&&t.role!=="active"&&CR(t)?t.migration?.external:void 0}var Ht="/incarnation",Uo="x-signature",qr=8192,Bo=["new","receiving","promoting","active"],Ho="A restore is replacing the topology's data. If it was interrupted\
+    void 0}function UR({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function cc(t){return t&&t.role!=="active"&&UR(t)?t.migration?.external:void 0}var Ht="/incarnation",Vo="x-signature",Gr=8192,qo=["new","receiving","promoting","active"],Go="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function H(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&ic(r,s)<=0}var Zf="The nonce is stale: another order was accepted, or the agent has restarted.";var tm=require("node:events"),Gr=require("node:http");function em(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var LR=128,Vo=5e3,DR=15e3,FR=8192,jR=/^(::ffff:)?127\.|^::1$/;async function nm(t){let e={maxHeaderSize:FR,connectionsCheckingInterval:2*Vo},n=(0,Gr.createServer)(
-    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await WR(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&UR(s,a)});return t.certificate&&
-    $R(n,t.certificate),em(n,LR,r=>r.timeout===0),n.headersTimeout=Vo,n.requestTimeout=Vo,n.timeout=Vo,await(0,tm.once)(n.listen({port:t.port,host:t.host}),"listeni\
-    ng"),n.on("error",()=>{}),n}function $R(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
-    o?jo(s,o,r):r(s)})}function WR({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(DR),
-    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>jR.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
+    "active"||s!==void 0&&dc(r,s)<=0}var nm="The nonce is stale: another order was accepted, or the agent has restarted.";var sm=require("node:events"),Yr=require("node:http");function rm(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var BR=128,Yo=5e3,HR=15e3,VR=8192,qR=/^(::ffff:)?127\.|^::1$/;async function om(t){let e={maxHeaderSize:VR,connectionsCheckingInterval:2*Yo},n=(0,Yr.createServer)(
+    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await YR(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&KR(s,a)});return t.certificate&&
+    GR(n,t.certificate),rm(n,BR,r=>r.timeout===0),n.headersTimeout=Yo,n.requestTimeout=Yo,n.timeout=Yo,await(0,sm.once)(n.listen({port:t.port,host:t.host}),"listeni\
+    ng"),n.on("error",()=>{}),n}function GR(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
+    o?Uo(s,o,r):r(s)})}function YR({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(HR),
+    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>qR.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
     from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not fou\
-    nd; try ${Object.keys(t).join(", ")}`}}function UR(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
+    nd; try ${Object.keys(t).join(", ")}`}}function KR(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
     lose"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function qo(t){return{status:t===void 0?200:503,body:t??"ok"}}function rm(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Go(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function dc(t,e){let n=()=>Ds(t).setTimeout(e.timeout??0);return(0,Gr.request)(
+    `)}function Ko(t){return{status:t===void 0?200:503,body:t??"ok"}}function im(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function Xo(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function lc(t,e){let n=()=>Fs(t).setTimeout(e.timeout??0);return(0,Yr.request)(
     {host:t.host,port:t.port,...e,createConnection:n})}function gn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
-    timed out`))),t.on("error",r).on("response",n).end(e)})}async function sm(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function om(t){return sm(await gn((0,Gr.request)(t)))}var im=require("node:path");function am(t,e){return Ld(Yr(t),e)}async function dm(t,e){let n=Yr(t);await _p(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Yr(t){return(0,im.join)(
-    t,"incarnation.json")}var Ot=/^[\w-]{1,64}$/,BR=/^[\w.:-]{1,253}$/,cm=/^replaced-\w{1,32}\.rdb$/,HR=["loading","complete","failed"],lm=1e8,VR=2*qr+1024;async function Kr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>VR)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function um(t){let e=xt(t),n={id:de(e,"id",Ot),nonce:de(e,"nonce")},r=Xr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
-    ace"]);if(r==="writer")return{...n,order:r,writer:lc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:de(e,"sour\
-    ce"),keys:Oe(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:de(e,"file",cm);return{...n,order:r,keys:Oe(e,"keys",0),file:o}}if(r==="record")return{
-    ...n,order:r,load:fm(e.load)};if(r==="promote")return{...n,order:r,offset:Oe(e,"offset",0)};let s={host:de(e,"host",BR),port:Oe(e,"port",1,65535)};return{...n,order:r,
-    ...s,source:de(e,"source"),discard:e.discard===!0}}function cc(t){let e=xt(t);return{phase:Xr(e,"phase",Bo),...e.id!==void 0&&{id:de(e,"id",Ot)},...e.load!==void 0&&
-    {load:fm(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Oe(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Oe(e,"promotedIn",0)},...e.hasReceived===
-    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:lc(e.writer)}}}function pm(t){return{...cc(t),version:1,nonce:de(xt(t),"nonce",Ot)}}function fm(t){let e=xt(t);
-    return{source:de(e,"source"),state:Xr(e,"state",HR),...e.problem!==void 0&&{problem:de(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:de(e,"verifiedIn",Ot)},
-    ...e.replaces!==void 0&&{replaces:qR(e.replaces)}}}function qR(t){let e=xt(t),n=e.dump===void 0?void 0:xt(e.dump);return{id:de(e,"id",Ot),epoch:Oe(e,"epoch",0),
-    ...e.keys!==void 0&&{keys:Oe(e,"keys",0)},...n&&{dump:{server:Oe(n,"server",0),file:de(n,"file",cm)}},...e.writer!==void 0&&{writer:lc(e.writer)},...e.missed!==
-    void 0&&{missed:GR(e.missed)}}}function GR(t){let e=xt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
-    dinals");return{servers:n,epoch:Oe(e,"epoch",0)}}function lc(t){let e=xt(t);return{version:Oe(e,"version",1),role:Xr(e,"role",Xf),term:Oe(e,"term",0,lm),...e.pair!==
-    void 0&&{pair:de(e,"pair",Ot)},...e.migration!==void 0&&{migration:YR(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:de(e,"fo\
+    timed out`))),t.on("error",r).on("response",n).end(e)})}async function am(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
+    s)}return Buffer.concat(n).toString()}async function dm(t){return am(await gn((0,Yr.request)(t)))}var cm=require("node:path");function lm(t,e){return jd(Kr(t),e)}async function um(t,e){let n=Kr(t);await Lp(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Kr(t){return(0,cm.join)(
+    t,"incarnation.json")}var Ot=/^[\w-]{1,64}$/,XR=/^[\w.:-]{1,253}$/,pm=/^replaced-\w{1,32}\.rdb$/,zR=["loading","complete","failed"],fm=1e8,QR=2*Gr+1024;async function Xr(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>QR)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    parse(n)}}function mm(t){let e=xt(t),n={id:de(e,"id",Ot),nonce:de(e,"nonce")},r=zr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
+    ace"]);if(r==="writer")return{...n,order:r,writer:pc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:de(e,"sour\
+    ce"),keys:Oe(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:de(e,"file",pm);return{...n,order:r,keys:Oe(e,"keys",0),file:o}}if(r==="record")return{
+    ...n,order:r,load:ym(e.load)};if(r==="promote")return{...n,order:r,offset:Oe(e,"offset",0)};let s={host:de(e,"host",XR),port:Oe(e,"port",1,65535)};return{...n,order:r,
+    ...s,source:de(e,"source"),discard:e.discard===!0}}function uc(t){let e=xt(t);return{phase:zr(e,"phase",qo),...e.id!==void 0&&{id:de(e,"id",Ot)},...e.load!==void 0&&
+    {load:ym(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Oe(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Oe(e,"promotedIn",0)},...e.hasReceived===
+    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:pc(e.writer)}}}function hm(t){return{...uc(t),version:1,nonce:de(xt(t),"nonce",Ot)}}function ym(t){let e=xt(t);
+    return{source:de(e,"source"),state:zr(e,"state",zR),...e.problem!==void 0&&{problem:de(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:de(e,"verifiedIn",Ot)},
+    ...e.replaces!==void 0&&{replaces:JR(e.replaces)}}}function JR(t){let e=xt(t),n=e.dump===void 0?void 0:xt(e.dump);return{id:de(e,"id",Ot),epoch:Oe(e,"epoch",0),
+    ...e.keys!==void 0&&{keys:Oe(e,"keys",0)},...n&&{dump:{server:Oe(n,"server",0),file:de(n,"file",pm)}},...e.writer!==void 0&&{writer:pc(e.writer)},...e.missed!==
+    void 0&&{missed:ZR(e.missed)}}}function ZR(t){let e=xt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
+    dinals");return{servers:n,epoch:Oe(e,"epoch",0)}}function pc(t){let e=xt(t);return{version:Oe(e,"version",1),role:zr(e,"role",Jf),term:Oe(e,"term",0,fm),...e.pair!==
+    void 0&&{pair:de(e,"pair",Ot)},...e.migration!==void 0&&{migration:eE(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:de(e,"fo\
     llows",Ot)},...e.verifiedIn!==void 0&&{verifiedIn:de(e,"verifiedIn",Ot)},...e.syncedAt!==void 0&&{syncedAt:Oe(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
-    function YR(t){let e=xt(t);return{direction:Xr(e,"direction",["from","to"]),external:de(e,"external"),id:de(e,"id",Ot),startTerm:Oe(e,"startTerm",0,lm),...e.origin!==
+    function eE(t){let e=xt(t);return{direction:zr(e,"direction",["from","to"]),external:de(e,"external"),id:de(e,"id",Ot),startTerm:Oe(e,"startTerm",0,fm),...e.origin!==
     void 0&&{origin:de(e,"origin")}}}function xt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function de(t,e,n=/^/){let r=t[e];
-    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Xr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
+    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function zr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
     `'${e}' must be one of ${n.join(", ")}`)}function Oe(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
-    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var KR=3e3;function Vt(t){let e=Yr(t);try{let n=Dd(e);return n&&cc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
-    maged state file'.`)}}var Yo=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Vt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
-    return(0,mm.randomBytes)(8).toString("hex")}save(e,n){let r=Yr(this.context.settings.dataDir),s=Me(e);this.enqueue(()=>am(this.context.settings.dataDir,e).then(
+    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var tE=3e3;function Vt(t){let e=Kr(t);try{let n=$d(e);return n&&uc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
+    maged state file'.`)}}var zo=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Vt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
+    return(0,gm.randomBytes)(8).toString("hex")}save(e,n){let r=Kr(this.context.settings.dataDir),s=Me(e);this.enqueue(()=>lm(this.context.settings.dataDir,e).then(
     ()=>n(!0),o=>{this.context.log(W(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(_(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
-    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ht:`${Ht}?after=${n}`,a=AbortSignal.timeout(KR),d=await gn(
-    dc(o,{path:i,signal:a}));if(d.statusCode===200)return pm((await Kr(d)).value);d.resume()}};var XR=1e3,Ko=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
+    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ht:`${Ht}?after=${n}`,a=AbortSignal.timeout(tE),d=await gn(
+    lc(o,{path:i,signal:a}));if(d.statusCode===200)return hm((await Xr(d)).value);d.resume()}};var nE=1e3,Qo=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
     context.settings,{observed:a}=this.context,d=R(a);if(!s||o||this.isWriting||!d?.isOnDisk||!(e.isWritable?n||r:d.linkUp))return;let c=`${e.epoch} ${d.replicationId}`,
-    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<XR||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
-    let p=e.isWritable?Oo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{u.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
-    let{settings:r,transport:s}=this.context,o=await Qs(r.dataDir),i=z(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
-    offset:d}=_u(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
-    let l=$r(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await lf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
-    size:c},u)}};var zR="/etc/redis-sentinel/auth",tL=`${zR}/password`,QR="/etc/redis-sentinel/sentinel-auth",nL=`${QR}/password`;var pc="/etc/redis-sentinel/program",rL=`${pc}/backup.cjs`,sL=`${pc}/mover.cjs`,oL=`${pc}/bridge.cjs`;var Xo="/data";var hm="certificate",JR="/run/redis-sentinel-exporter",iL=`${JR}/passwords.json`;var zo=8381;var ym=6380,gm=6381;var Qo=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Sm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
-    return r}function Jo(t){return 1.1*t+16*2**20}function ge(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
-    return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function fc(t){return`${Math.round(t*100)}%`}function mc({usedMemory:t,maxmemory:e}){return e===0?ge(t):`${ge(
-    t)} of ${ge(e)} (${fc(t/e)})`}var Zo=900,zr=1e3,vm=60,Em=.9,ZR=.8,yc=.15,eE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,tE=.05,gc=4*2**20,ei=100,nE=10,rE=14,wm=5,sE=60,Am={
+    u=this.last?.source===c?this.last:void 0;if(u&&(a.now-u.at<nE||e.isWritable&&u.isDone))return;let l={source:c,at:a.now,isDone:!1};this.last=l,this.isWriting=!0;
+    let p=e.isWritable?ko(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{l.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
+    let{settings:r,transport:s}=this.context,o=await Zs(r.dataDir),i=z(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
+    offset:d}=Cu(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
+    let u=Wr(r.dataDir),l=u?.epoch!==e||u.id!==n||u.base!==o,p=u?.id===n?u.since:Date.now();(l||u.offset!==d)&&await ff(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
+    size:c},l)}};var rE="/etc/redis-sentinel/auth",aL=`${rE}/password`,sE="/etc/redis-sentinel/sentinel-auth",dL=`${sE}/password`;var mc="/etc/redis-sentinel/program",cL=`${mc}/backup.cjs`,lL=`${mc}/mover.cjs`,uL=`${mc}/bridge.cjs`;var Jo="/data";var Sm="certificate",oE="/run/redis-sentinel-exporter",pL=`${oE}/passwords.json`;var Zo=8381;var vm=6380,wm=6381;var ei=["maxclients","client-output-buffer-limit","maxmemory-clients"];function bm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    return r}function ti(t){return 1.1*t+16*2**20}function ge(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
+    return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function hc(t){return`${Math.round(t*100)}%`}function yc({usedMemory:t,maxmemory:e}){return e===0?ge(t):`${ge(
+    t)} of ${ge(e)} (${hc(t/e)})`}var ni=900,Qr=1e3,Rm=60,Om=.9,iE=.8,Sc=.15,aE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,dE=.05,vc=4*2**20,ri=100,cE=10,lE=14,Em=5,uE=60,xm={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
     on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:{reason:"SameFolder",message:`The pod ${t.
     otherOwner} uses the same folder as its volume. Two pods would damage each other's files.`}},LauncherUnreachable({unmet:t}){return t?.pipe===void 0?void 0:{reason:"\
     NoPipe",message:`The agent cannot start the server or Sentinel, because the container runtime does not share the named pipe ${t.pipe}.`}},HelloIgnored({unmet:t}){
     return t?.hello===void 0?void 0:{reason:"NotAccepted",message:`The Sentinel ${t.hello}. After a failover, it may keep sending clients to the old master.`}},VolumeFull({
-    volume:t}){return!t||t.available>=gc?void 0:{reason:"NoSpace",message:`The volume is full: ${ge(t.available)} of ${ge(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,
-    stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<nE))return{reason:"Stalled",message:`The data volume has\
+    volume:t}){return!t||t.available>=vc?void 0:{reason:"NoSpace",message:`The volume is full: ${ge(t.available)} of ${ge(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,
+    stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<cE))return{reason:"Stalled",message:`The data volume has\
      completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){if(!t||e===void 0)return;let{residentMemory:r,
     usedMemory:s,maxmemory:o}=t,i=`The server occupies ${ge(r)} of its limit of ${ge(e)}, for ${ge(s)} of data.`;if(n!==void 0)return{reason:"MaxmemoryLowered",message:`${i}\
-     To prevent an OOM kill, the agent has lowered maxmemory from ${ge(n)} to ${ge(o)}.`};let a=Math.max(ZR*e,Jo(o));return r>a?{reason:"NearLimit",message:i}:void 0},
-    MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;if(!(n<vm&&bm(e))&&t.refusal?.reason!=="OOM")return;
-    let o=`Writes fail with OOM: the master uses ${mc(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=vm?{reason:"OOM",message:o}:{reason:"SubscribeRef\
+     To prevent an OOM kill, the agent has lowered maxmemory from ${ge(n)} to ${ge(o)}.`};let a=Math.max(iE*e,ti(o));return r>a?{reason:"NearLimit",message:i}:void 0},
+    MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;if(!(n<Rm&&Am(e))&&t.refusal?.reason!=="OOM")return;
+    let o=`Writes fail with OOM: the master uses ${yc(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=Rm?{reason:"OOM",message:o}:{reason:"SubscribeRef\
     used",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients find no master.`}},ClientLimitReached({master:t,workload:e}){
     let n=t?.refusal?.reason==="MaxClients"?t.refusal:void 0;if(!e||!n&&e.clients<e.maxClients)return;let r=`The server rejects new connections: ${e.clients} of ${e.
     maxClients} are open.`;return{reason:"MaxClients",message:n?`${r} ${n.message}`.trim():r}},AppendOnlyFails({workload:t}){if(t?.hasAofWriteFailed)return{reason:"\
@@ -693,250 +695,250 @@ data:
     n sync, and it needs ${n}.`};if(!(!r||r.reason==="OOM"||r.reason==="MaxClients"))return{reason:r.reason,message:`A test write to the master failed: ${r.message}`}},
     WritesThrottled({replication:t}){return t?.isThrottled?{reason:"SlowReplicas",message:"The master slows its writers with pauses, because its replicas cannot kee\
     p up."}:void 0},ReplicaLagging({replication:t}){return t?.lagging.length?{reason:"Lagging",message:`${t.lagging.map(({ordinal:n,lagMs:r})=>`Server ${n} lags by ${(r/
-    1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){if(!t)return;let e=t.slice(0,wm).join(", ");return{
+    1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){if(!t)return;let e=t.slice(0,Em).join(", ");return{
     reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a command, or its master had before its promotion."} \
     Its data may differ from the master's.`}},AgentsUnreachable({replication:t}){return t?.serversWithoutAgent===void 0?void 0:{reason:"NoConnection",message:`No sw\
-    itchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${zo}.`}},FailoverImpossible({replication:t}){let e=t?.failoverObstacle;
+    itchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${Zo}.`}},FailoverImpossible({replication:t}){let e=t?.failoverObstacle;
     return e&&{...e,message:`No failover is possible if this pod is lost. ${e.message}`}},UserChanged({changedUsers:t=[]}){return t.length===0?void 0:{reason:"Chang\
     ed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}.`}},ClientsDisconnected({workload:t}){
-    let e=o=>t?.secondsSince[o]??1/0,n=Qo.reduce((o,i)=>e(i)<e(o)?i:o);if(e(n)>Zo)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(
+    let e=o=>t?.secondsSince[o]??1/0,n=ei.reduce((o,i)=>e(i)<e(o)?i:o);if(e(n)>ni)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(
     1,Math.ceil(e(n)/60))} min because of ${n}.`;return{reason:n,message:s}},MemoryLimitLowered({memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The \
     memory limit was lowered from ${ge(t.planned)} to ${ge(t.limit)}, so the next fork may be OOM-killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.
-    filter(({isRestored:n})=>!n);return Rm(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<
-    zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers\
-    .`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>Zo)return;let e=t.ms>0?"Forward":"Back",n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's\
-     clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<ei))return{reason:"SlowFsync",message:`The disk is slow: an fsync\
-     on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=rE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"E\
+    filter(({isRestored:n})=>!n);return Mm(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<
+    Qr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers\
+    .`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>ni)return;let e=t.ms>0?"Forward":"Back",n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's\
+     clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<ri))return{reason:"SlowFsync",message:`The disk is slow: an fsync\
+     on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=lE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"E\
     xpired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){
     return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({
-    workload:t}){if(!(!t||t.canEvict||!bm(t)))return{reason:"NearlyFull",message:`The server uses ${mc(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){
-    if(!(!t||t.clients<=Em*t.maxClients))return{reason:"NearlyFull",message:`${t.clients} of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||
-    t.available>=yc*t.size?void 0:{reason:"NearlyFull",message:`Only ${fc(t.available/t.size)} of the volume (${ge(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.
-    kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>eE.test(o));if(!r&&n<=tE*t.size)return;let s=`Copies of old data use ${ge(n)} of ${ge(t.size)} in ${Xo}/redi\
+    workload:t}){if(!(!t||t.canEvict||!Am(t)))return{reason:"NearlyFull",message:`The server uses ${yc(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){
+    if(!(!t||t.clients<=Om*t.maxClients))return{reason:"NearlyFull",message:`${t.clients} of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||
+    t.available>=Sc*t.size?void 0:{reason:"NearlyFull",message:`Only ${hc(t.available/t.size)} of the volume (${ge(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.
+    kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>aE.test(o));if(!r&&n<=dE*t.size)return;let s=`Copies of old data use ${ge(n)} of ${ge(t.size)} in ${Jo}/redi\
     s: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may hold writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({
     unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support hard links (${t.linkError}). The agent must copy the data files to keep them, and c\
     annot keep them before a full sync that it has not ordered.`;return{reason:t.linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"\
-    Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${Xo}/${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);
-    return Rm(e,n=>`A client set ${n}. The agent has undone that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(
-    ({setting:s,found:o,expected:i})=>`${s} is ${hc(o)} instead of ${hc(i)} (set ${oE(s)})`),...t.map(s=>`the ACL user ${hc(s)} was added (set auth.users)`)];if(n.length===
-    0)return;let r=n.splice(wm).length;return r>0&&n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(
-    ", ")}.`}}},Sc=Object.keys(Am);function Sn(t){return Sc.flatMap(e=>{let n=Am[e](t);return n?[{type:e,...n}]:[]})}function bm({usedMemory:t,maxmemory:e}){return e>
-    0&&t>Em*e}function Rm(t,e){if(t.length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).
-    join(" "),message:e(n.join(", and "))}}function hc(t){return JSON.stringify(t.slice(0,sE))}function oE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memo\
-    ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var iE=1e4,Mm=1e3,aE=250,Qr=500,Om=5,dE=8,cE=h({samples:[]},"the server has no volume"),lE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function xm(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return uE(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
-    return h({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=iE||b>=Mm&&vc(t,e)))return h(e,"no test write is due");let v=n(),E=h({...e,pending:{
-    number:v,since:s}},"testing the disk"),N=vc(t,e)?Qr:void 0;return{...E,orders:[{do:"probe-disk",number:v}],again:N}}let c=s-i.since,l=c>=Qr||void 0,u=o.get(i.number);
-    if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:Qr-c};let p=[c,...e.samples].slice(
-    0,Om),f=u==="failed"||void 0,m={latencyMs:pE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
-    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function uE({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
-    if(n)return lE;if(!e)return cE;let s=t-r>=Qr?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:Qr}}function Pm(t,e){
-    return!t.plan.persistent||!(e.pending||vc(t,e))}function vc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
-    min(C(t)?.pendingSince??r,s);if(r-i>=aE||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Mm)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||vn(a))return!0;
-    return Math.max(n?.latencyMs??0,...e)>=ei}function pE(t){let e=t.toSorted((n,r)=>r-n)[Om>>1]??0;return e<dE?0:Number(e.toPrecision(1))}function vn({disk:t}){return t!==
-    void 0&&t.latencyMs>=ei}function ie({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Yn(t,e){let n=[e,...T(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
-    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<x(r)}var fE=6e4,km={first:3e5,max:864e5};function Im(t,e,n){let[r,s]=[R(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Tm(t,e,n,r){
-    let s=hE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...mE(t,s,n,r),orders:i}}function mE(t,e,n,r){
-    let{repair:s}=e,o=n?.isLeading&&yE(t,n,r)?gE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
-    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,km.max):km.first;return{...h(
-    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function hE(t,e,n){let{now:r,server:s,epochRecord:o,
-    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
-    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
-    l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
-    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function _m({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
-    (e!==void 0||(n.rejections??0)>t)}function yE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=T(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!ie(a)),
-    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function gE(t){return T(t).flatMap(
-    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Nm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<fE;return{engine:R(t)?.engine,skipped:e===void 0?
-    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function Cm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
-    repairs===e.ordinal}var Lm=2e3,SE=0,vE="none",ti=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(SE,vE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${Jo}/${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);
+    return Mm(e,n=>`A client set ${n}. The agent has undone that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(
+    ({setting:s,found:o,expected:i})=>`${s} is ${gc(o)} instead of ${gc(i)} (set ${pE(s)})`),...t.map(s=>`the ACL user ${gc(s)} was added (set auth.users)`)];if(n.length===
+    0)return;let r=n.splice(Em).length;return r>0&&n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(
+    ", ")}.`}}},wc=Object.keys(xm);function Sn(t){return wc.flatMap(e=>{let n=xm[e](t);return n?[{type:e,...n}]:[]})}function Am({usedMemory:t,maxmemory:e}){return e>
+    0&&t>Om*e}function Mm(t,e){if(t.length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).
+    join(" "),message:e(n.join(", and "))}}function gc(t){return JSON.stringify(t.slice(0,uE))}function pE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memo\
+    ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var fE=1e4,Pm=1e3,mE=250,Jr=500,km=5,hE=8,yE=h({samples:[]},"the server has no volume"),gE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function Im(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return SE(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    return h({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=fE||b>=Pm&&bc(t,e)))return h(e,"no test write is due");let v=n(),E=h({...e,pending:{
+    number:v,since:s}},"testing the disk"),N=bc(t,e)?Jr:void 0;return{...E,orders:[{do:"probe-disk",number:v}],again:N}}let c=s-i.since,u=c>=Jr||void 0,l=o.get(i.number);
+    if(l===void 0)return u?h(a.isStalled?e:{...e,health:{...a,isStalled:u}},"the disk is stalled"):{...h(e,"testing the disk"),again:Jr-c};let p=[c,...e.samples].slice(
+    0,km),f=l==="failed"||void 0,m={latencyMs:vE(p),isStalled:u,hasFailed:f,isFull:l==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
+    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function SE({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
+    if(n)return gE;if(!e)return yE;let s=t-r>=Jr?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:Jr}}function Tm(t,e){
+    return!t.plan.persistent||!(e.pending||bc(t,e))}function bc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
+    min(C(t)?.pendingSince??r,s);if(r-i>=mE||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Pm)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||vn(a))return!0;
+    return Math.max(n?.latencyMs??0,...e)>=ri}function vE(t){let e=t.toSorted((n,r)=>r-n)[km>>1]??0;return e<hE?0:Number(e.toPrecision(1))}function vn({disk:t}){return t!==
+    void 0&&t.latencyMs>=ri}function ie({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Yn(t,e){let n=[e,...T(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
+    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<x(r)}var wE=6e4,_m={first:3e5,max:864e5};function Nm(t,e,n){let[r,s]=[R(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Cm(t,e,n,r){
+    let s=RE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...bE(t,s,n,r),orders:i}}function bE(t,e,n,r){
+    let{repair:s}=e,o=n?.isLeading&&EE(t,n,r)?AE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
+    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,_m.max):_m.first;return{...h(
+    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function RE(t,e,n){let{now:r,server:s,epochRecord:o,
+    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let u={...d,count:c.rejections};if(c.role===
+    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...u,rejectedAt:void 0}:
+    u}return c.loading||c.streamOffset===void 0?{...u,rejectedAt:void 0}:c.rejections>(d.count??0)?{...u,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
+    c.previousEnd!==void 0?{...u,rejectedAt:u.rejectedAt??r}:u}function Lm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
+    (e!==void 0||(n.rejections??0)>t)}function EE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=T(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!ie(a)),
+    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function AE(t){return T(t).flatMap(
+    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Dm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<wE;return{engine:R(t)?.engine,skipped:e===void 0?
+    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function Fm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
+    repairs===e.ordinal}var jm=2e3,ME=0,OE="none",si=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(ME,OE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
-    "SETNAME",e?Pd:""])}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>Y(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","\
+    "SETNAME",e?Td:""])}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>Y(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","\
     SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,
-    plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-D\
-    OWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Lm),[,m,y]=f&&K(f)?f:[];if(m==="*"&&u===ym)return l(s.redisPort);let S=this.seen.
-    get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){let{settings:o,
-    plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET\
-    -MASTER-ADDR-BY-NAME",d]),m=$n(f??null)?.host??this.sentinels.reportedBy(e).master,b=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(
-    ",");await p?.request(["PUBLISH","__sentinel__:hello",b],Lm)}};var ii=require("node:path");var Dm="counted-keys";function Kn(t,e){return t.startsWith(`${e}-`)}var Fm={writing:2,idle:12};function jm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?Hm(e):e.term,d=r&&r.term.epoch>=s.
-    epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
-    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function $m(t,e,n,r){let{
+    plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,u=async l=>{let p=["SENTINEL","IS-MASTER-D\
+    OWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,jm),[,m,y]=f&&K(f)?f:[];if(m==="*"&&l===vm)return u(s.redisPort);let S=this.seen.
+    get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()};u(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){let{settings:o,
+    plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:u,tls:l}=o,p=this.sentinels.link(e),f=l?.transition&&await p?.replyTo(["SENTINEL","GET\
+    -MASTER-ADDR-BY-NAME",d]),m=$n(f??null)?.host??this.sentinels.reportedBy(e).master,b=[...[a.like(m,i.sentinels[n]),u,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(
+    ",");await p?.request(["PUBLISH","__sentinel__:hello",b],jm)}};var ci=require("node:path");var $m="counted-keys";function Kn(t,e){return t.startsWith(`${e}-`)}var Wm={writing:2,idle:12};function Um(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?Gm(e):e.term,d=r&&r.term.epoch>=s.
+    epoch?r.term:a,u=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,l=d.isWritable?u:o,p=r?.incarnation??t.incarnation?.
+    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:l,expectsSync:!u,isExpendable:r?.isExpendable,isSealed:f}}function Bm(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
-    stream;if(!wc(t,e,n)){let f=uo(ni(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:Hm(e),...r,stream:d,...m&&{isSealed:m}}}
-    let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
-    stream:c,isExpendable:p}}function wc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
-    "master"||!e.isWritable)}function Wm(t,e){return!t.expectsSync&&(Jr(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Um(t,e){return e.role==="replica"&&
-    e.streamOffset!==void 0&&!Jr(t,e)}function Jr({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function Bm(t,e,n,r,s){
-    let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||Jr(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
+    stream;if(!Rc(t,e,n)){let f=fo(oi(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:Gm(e),...r,stream:d,...m&&{isSealed:m}}}
+    let c=d??a,l=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(l||n.keys===0);return{term:s,incarnation:o,
+    stream:c,isExpendable:p}}function Rc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
+    "master"||!e.isWritable)}function Hm(t,e){return!t.expectsSync&&(Zr(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Vm(t,e){return e.role==="replica"&&
+    e.streamOffset!==void 0&&!Zr(t,e)}function Zr({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function qm(t,e,n,r,s){
+    let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||Zr(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
-    since:0},l=ze({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Fm.writing?p:
-    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Fm.idle)return!1;let b=u.wasMaster||
-    s.isIdle?y:void 0,A=u.wasMaster&&S?0:b,{id:v,offset:E}=d??{};return lo({term:a,position:u,streamId:v,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function ni({
+    since:0},u=ze({...t,data:{there:!0,position:s.position,received:c}}),l=Xe({...i,term:a},o.ordinal,u),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Wm.writing?p:
+    void 0,y=s.position.epoch===a.epoch?m:l.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Wm.idle)return!1;let b=l.wasMaster||
+    s.isIdle?y:void 0,A=l.wasMaster&&S?0:b,{id:v,offset:E}=d??{};return po({term:a,position:l,streamId:v,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function oi({
     plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
-    function Hm({term:t}){return{...t,master:void 0}}var ut=require("node:fs/promises"),Zr=require("node:path");var wE=24*3600*1e3,bE=6e4,RE=2,EE=/\.(rdb|aof)$|^appendonlydir$/,ri=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
-    measure(),this.measuring}async measure(){let e=await(0,ut.statfs)(this.folder).catch(()=>{}),n=(0,Zr.join)(this.folder,"redis"),r=(await Xn(n)).filter(({name:i,
-    ageMs:a})=>Kn(i,"uncompared")?a>bE:!Kn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await es(n,r)},o=(await(0,ut.readdir)(this.folder).catch(()=>[])).filter(
-    i=>EE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Xn(t){let e=(await(0,ut.readdir)(
-    t).catch(()=>[])).filter(r=>Kd.test(r)).sort(),n=r=>(0,ut.lstat)((0,Zr.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
-    now()-await n(r)})))}async function bc(t,e=0){let n=await ue(t),r=(RE+e)*(n?await es(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,ut.statfs)(t);return i*
-    s-r>=yc*o*s}async function Vm(t,e){let n=(await Xn((0,Zr.join)(t,"redis"))).filter(({name:r})=>Kn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
-    o.ageMs)){let o=s>=wE;if(!o&&await bc(t))return!0;await At(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function es(t,e){
-    let n=0;for(let r of e){let s=(0,Zr.join)(t,r),o=await(0,ut.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await es(s,await(0,ut.readdir)(s).catch(()=>[])):o?.size??
-    0}return n}var si=require("node:path");var Rc="held",oi=class{constructor(e){this.dataDir=e;this.folder=(0,si.join)(e,"redis",Rc),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
-    return w.existsSync(this.folder)?Hn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return un(await ue(this.dataDir))}heldVersion(){
-    return un(this.source)}async areComplete(){let[e,n]=[this.source,await ue(this.dataDir)];return!!e&&!!n&&await je(e)===await je(n)}async areReplaced(){let[e,n]=[
-    this.source,await ue(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await un(e)!==await un(n):(await vt(e.path)).base!==(await vt(n.path)).
-    base:!1}async hold(e,n){let r=await ue(this.dataDir);r&&await Xd(r,this.folder,e,n)}async release(){this.source&&await At(this.dataDir,Rc)}async keep(e){for(let n of await w.
-    readdir(this.folder))await Ut((0,si.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,si.join)(this.folder,Eo)),await jr(this.dataDir,
-    Rc,e)}readNote(){return Te(he(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",gt);await n.writeFile(Me(e)).finally(()=>n.close())}};var AE=6e4,ME=500,OE=1e3,ai=class{constructor(e){this.props=e;this.held=new oi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
+    function Gm({term:t}){return{...t,master:void 0}}var pt=require("node:fs/promises"),es=require("node:path");var xE=24*3600*1e3,PE=6e4,kE=2,IE=/\.(rdb|aof)$|^appendonlydir$/,ii=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    measure(),this.measuring}async measure(){let e=await(0,pt.statfs)(this.folder).catch(()=>{}),n=(0,es.join)(this.folder,"redis"),r=(await Xn(n)).filter(({name:i,
+    ageMs:a})=>Kn(i,"uncompared")?a>PE:!Kn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await ts(n,r)},o=(await(0,pt.readdir)(this.folder).catch(()=>[])).filter(
+    i=>IE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Xn(t){let e=(await(0,pt.readdir)(
+    t).catch(()=>[])).filter(r=>zd.test(r)).sort(),n=r=>(0,pt.lstat)((0,es.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
+    now()-await n(r)})))}async function Ec(t,e=0){let n=await le(t),r=(kE+e)*(n?await ts(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,pt.statfs)(t);return i*
+    s-r>=Sc*o*s}async function Ym(t,e){let n=(await Xn((0,es.join)(t,"redis"))).filter(({name:r})=>Kn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
+    o.ageMs)){let o=s>=xE;if(!o&&await Ec(t))return!0;await At(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function ts(t,e){
+    let n=0;for(let r of e){let s=(0,es.join)(t,r),o=await(0,pt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await ts(s,await(0,pt.readdir)(s).catch(()=>[])):o?.size??
+    0}return n}var ai=require("node:path");var Ac="held",di=class{constructor(e){this.dataDir=e;this.folder=(0,ai.join)(e,"redis",Ac),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
+    return w.existsSync(this.folder)?Hn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return un(await le(this.dataDir))}heldVersion(){
+    return un(this.source)}async areComplete(){let[e,n]=[this.source,await le(this.dataDir)];return!!e&&!!n&&await je(e)===await je(n)}async areReplaced(){let[e,n]=[
+    this.source,await le(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await un(e)!==await un(n):(await vt(e.path)).base!==(await vt(n.path)).
+    base:!1}async hold(e,n){let r=await le(this.dataDir);r&&await Qd(r,this.folder,e,n)}async release(){this.source&&await At(this.dataDir,Ac)}async keep(e){for(let n of await w.
+    readdir(this.folder))await Ut((0,ai.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,ai.join)(this.folder,Oo)),await $r(this.dataDir,
+    Ac,e)}readNote(){return Te(he(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",tt);await n.writeFile(Me(e)).finally(()=>n.close())}};var TE=6e4,_E=500,NE=1e3,li=class{constructor(e){this.props=e;this.held=new di(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
-    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?jm(o,i,e==="snapshot",c):void 0,!this.note)
-    return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,ze(o)),f=!s.isChosen()&&!this.isInherited(
-    this.note.term,p,u),m=f||!s.isChosen()&&await bc(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Ac(y)),l})}async beforeRecord({
+    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let u=await n();if(await r.release(),this.note=lt(o)?Um(o,i,e==="snapshot",c):void 0,!this.note)
+    return u;let l=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,ze(o)),f=!s.isChosen()&&!this.isInherited(
+    this.note.term,p,l),m=f||!s.isChosen()&&await Ec(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Oc(y)),u})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
-    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,ni(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
-    await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!ct(
-    e))return;let n=`replaced-in-epoch-${e.epochRecord?.promised.epoch}`,r=await Bn(this.props.dataDir,n).catch(Ac);r&&this.props.log(g("files-kept",{folder:r}))}async beforeImport(){
-    let{server:e,observed:n}=this.props,{plan:r,incarnation:s}=n();if(r.persistent&&Ec(await e.info())&&await this.holdAllWrites(),n().incarnation?.pending!==s?.pending)
+    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,oi(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
+    await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!lt(
+    e))return;let n=`replaced-in-epoch-${e.epochRecord?.promised.epoch}`,r=await Bn(this.props.dataDir,n).catch(Oc);r&&this.props.log(g("files-kept",{folder:r}))}async beforeImport(){
+    let{server:e,observed:n}=this.props,{plan:r,incarnation:s}=n();if(r.persistent&&Mc(await e.info())&&await this.holdAllWrites(),n().incarnation?.pending!==s?.pending)
     throw new Error("the feeder's order has timed out")}allowReplacement(){let e=R(this.props.observed());this.discardedId=e?.streamOffset===void 0&&this.note?.stream?.
     id||e?.replicationId}review(){let e=this.props.observed(),{now:n,plan:r,epochRecord:s}=e;if(!r.persistent||!s)return;n>=this.copiesDueAt&&!this.isCheckingCopies&&
-    this.checkCopies(n);let o=R(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Ec(o))return;let{replicationId:i,streamOffset:a=0}=o,
-    d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,
-    this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.
-    stream,offset:a}});return}this.checked={state:l,dueAt:n+AE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+ME}})}holdAllWrites(){
+    this.checkCopies(n);let o=R(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Mc(o))return;let{replicationId:i,streamOffset:a=0}=o,
+    d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],u=[...d,...c,
+    this.discardedId].join();if(u===this.checked?.state&&n<this.checked.dueAt){let{note:l}=this;l?.stream?.id===i&&a>l.stream.offset&&(this.note={...l,stream:{...l.
+    stream,offset:a}});return}this.checked={state:u,dueAt:n+TE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:u,dueAt:n+_E}})}holdAllWrites(){
     let{held:e,props:n}=this;return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(
-    ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Ac)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
-    o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Ec(i))throw new Error("the server has not written its data to\
-     disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!ct(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
-    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Wm(this.note,i)?n.release():this.keepHeld()),o&&await n.
-    hold(!1,s);let l=$m(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
-    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Um(r,
-    e)&&n.isAof}async isLastSnapshotOf(e){let n=await ue(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
-    offset:s}=(await Fe(n,"")).snapshot??{};return Jr(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
+    ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Oc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
+    o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Mc(i))throw new Error("the server has not written its data to\
+     disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!lt(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
+    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Hm(this.note,i)?n.release():this.keepHeld()),o&&await n.
+    hold(!1,s);let u=Bm(a,d,i,this.note);this.note=u.stream&&u.stream.id===this.discardedId?{...u,isExpendable:!0}:u;let l=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
+    m);l(this.note)!==l(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Vm(r,
+    e)&&n.isAof}async isLastSnapshotOf(e){let n=await le(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
+    offset:s}=(await Fe(n,"")).snapshot??{};return Zr(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
-    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await Vm(n,this.props.log),o=(await w.readdir((0,ii.join)(n,"redis"))).filter(i=>Kn(i,
-    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+OE)),this.isCheckingCopies=
-    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ni(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!wc(
-    o,i,d))return;let c=(0,ii.join)(n,"redis",e),l=Te(he((0,ii.join)(c,Eo))),u=await Fe(Hn(c),"",l?.incarnation),p=l&&u.fault===void 0&&Bm(o,a,d,l,u),f=await jr(n,e,
+    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await Ym(n,this.props.log),o=(await w.readdir((0,ci.join)(n,"redis"))).filter(i=>Kn(i,
+    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+NE)),this.isCheckingCopies=
+    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&oi(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!Rc(
+    o,i,d))return;let c=(0,ci.join)(n,"redis",e),u=Te(he((0,ci.join)(c,Oo))),l=await Fe(Hn(c),"",u?.incarnation),p=u&&l.fault===void 0&&qm(o,a,d,u,l),f=await $r(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.strict&&n.wasMaster?
-    0:void 0;return r!==void 0&&lo({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).then(()=>{this.
-    holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Ec({loading:t,isOnDisk:e}){return!t&&e===!0}function Ac({message:t}){throw new Error(`th\
-    e server waits, because its data files cannot be kept before a sync: ${t}`)}var Gm=require("node:crypto"),di=require("node:fs"),li=require("node:path"),ui=require("node:zlib");var ts=512,zn=8,ci=class{path;file;constructor(e){this.path=(0,li.join)(e,"epoch")}read(){try{let e=w.readFileSync(this.path),n=e.subarray(zn,ts);return qm(n).equals(
-    e.subarray(0,zn))?JSON.parse((0,ui.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,ui.deflateRawSync)(
-    JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>ts-zn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(ts);if(r.copy(s,zn)<r.length)
-    throw new Error("the record exceeds one sector");qm(s.subarray(zn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ts,0);if(i<ts)throw new Error(
-    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await w.open(this.path,di.constants.O_WRONLY|di.constants.O_CREAT|di.constants.O_DSYNC,432);try{
-    return await ye((0,li.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function qm(t){return(0,Gm.createHash)("sha256").update(t).digest().subarray(0,
-    zn)}var pi=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=an(this.dataDir);e==="outdated"&&!n&&w.existsSync(r)&&await Ce(r,!1);let s=n&&
-    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Le(this.dataDir,e);s?await Z(o,await Qs(this.dataDir)):await Ce(o,n),this.cached.set(e,n)}};function Ym(t,e){let n=R(t);if(!n)return;if(Qe(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
-    0)>0}var Km="replica-serve-stale-data",Xm=`${Km} no`,fi=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
-    context,{server:r}=e,s=Ym(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
-    mayServe:s},o.ask(["CONFIG","SET",Km,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var zm=require("node:path");var xE=1e3,mi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,zm.join)(this.context.settings.runDir,Ou);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
-    cannot write ${r}: ${s.message}`)),this.retryAt=e+xE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...Y(e,"gatewa\
-    y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Qm(t){return t.podIps?[...new Set([
-    t.local,...t.podIps])].join(" "):js(t)}function Jm({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var PE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],kE=1e3,IE=1e4,Mc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e;this.link=new Ee({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?kE:IE,r=et(this.attemptAt,n);
-    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),et(e,n))}};function Zm(t,e){let{settings:n,
-    plan:r}=t,s=br(t,r.hasSentinel?n.local:r.nearest);return new Mc(s,PE,e)}var dh=require("node:fs"),ch=require("node:http");var We=require("node:fs"),sh=require("node:net"),Qn=require("node:path"),oh=require("node:tls");var eh=require("node:fs"),th=require("node:net"),nh=require("node:path");function Pt(t){return t.replace(/\.$/,"")}function rh(t){try{let[e=[],n=[]]=(0,eh.readFileSync)(
-    Oc(t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,th.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Oc({runDir:t}){return(0,nh.join)(t,"located")}function hi(t,e){let n=(r,s)=>r.map((o,i)=>[Pt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var TE=/^tls\.([0-9a-f]{16})$/,yi=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    0:void 0;return r!==void 0&&po({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).then(()=>{this.
+    holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Mc({loading:t,isOnDisk:e}){return!t&&e===!0}function Oc({message:t}){throw new Error(`th\
+    e server waits, because its data files cannot be kept before a sync: ${t}`)}var Xm=require("node:crypto"),ui=require("node:fs"),fi=require("node:path"),mi=require("node:zlib");var ns=512,zn=8,pi=class{path;file;constructor(e){this.path=(0,fi.join)(e,"epoch")}read(){try{let e=w.readFileSync(this.path),n=e.subarray(zn,ns);return Km(n).equals(
+    e.subarray(0,zn))?JSON.parse((0,mi.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,mi.deflateRawSync)(
+    JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>ns-zn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(ns);if(r.copy(s,zn)<r.length)
+    throw new Error("the record exceeds one sector");Km(s.subarray(zn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ns,0);if(i<ns)throw new Error(
+    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await w.open(this.path,ui.constants.O_WRONLY|ui.constants.O_CREAT|ui.constants.O_DSYNC,432);try{
+    return await ye((0,fi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function Km(t){return(0,Xm.createHash)("sha256").update(t).digest().subarray(0,
+    zn)}var hi=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=an(this.dataDir);e==="outdated"&&!n&&w.existsSync(r)&&await Ce(r,!1);let s=n&&
+    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Le(this.dataDir,e);s?await Z(o,await Zs(this.dataDir)):await Ce(o,n),this.cached.set(e,n)}};function zm(t,e){let n=R(t);if(!n)return;if(Qe(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
+    0)>0}var Qm="replica-serve-stale-data",Jm=`${Qm} no`,yi=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
+    context,{server:r}=e,s=zm(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
+    mayServe:s},o.ask(["CONFIG","SET",Qm,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var Zm=require("node:path");var CE=1e3,gi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,Zm.join)(this.context.settings.runDir,Pu);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
+    cannot write ${r}: ${s.message}`)),this.retryAt=e+CE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...Y(e,"gatewa\
+    y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function eh(t){return t.podIps?[...new Set([
+    t.local,...t.podIps])].join(" "):$s(t)}function th({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var LE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],DE=1e3,FE=1e4,xc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e;this.link=new Ee({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?DE:FE,r=et(this.attemptAt,n);
+    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),et(e,n))}};function nh(t,e){let{settings:n,
+    plan:r}=t,s=br(t,r.hasSentinel?n.local:r.nearest);return new xc(s,LE,e)}var uh=require("node:fs"),ph=require("node:http");var We=require("node:fs"),ah=require("node:net"),Qn=require("node:path"),dh=require("node:tls");var rh=require("node:fs"),sh=require("node:net"),oh=require("node:path");function Pt(t){return t.replace(/\.$/,"")}function ih(t){try{let[e=[],n=[]]=(0,rh.readFileSync)(
+    Pc(t),"utf8").split(`
+    `).map(s=>s.split(" ").filter(o=>(0,sh.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Pc({runDir:t}){return(0,oh.join)(t,"located")}function Si(t,e){let n=(r,s)=>r.map((o,i)=>[Pt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    sentinels,e.sentinels)])}var jE=/^tls\.([0-9a-f]{16})$/,vi=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get secureContext(){return this.context}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.
     id),clients:e,transition:n}}activate(e){let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){
-    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,sh.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
-    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,oh.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
+    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,ah.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
+    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,dh.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
     TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,We.rmSync)(a,{recursive:!0,force:!0}),(0,We.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
     (0,We.writeFileSync)((0,Qn.join)(a,re[d]),c,{mode:384});try{(0,We.renameSync)(a,i)}catch(d){if((0,We.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
-    includes(d.code??""))throw d}return G((0,Qn.join)(this.settings.runDir,hm),(0,Qn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,We.readdirSync)(this.settings.
-    runDir)){let[,r]=TE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,We.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Qn.join)(this.settings.runDir,
-    `tls.${e}`)}};function xc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function ih(t,e){return kt(t)?{servers:t.servers.map(Pt),sentinels:t.sentinels.map(Pt)}:
-    e}function Jn(t,{clients:e}){return{host:ns(t),asClient:e!=="none",now:Date.now()}}function ns({hasServer:t,servers:e,sentinels:n,ordinal:r}){return Pt((t?e:n)[r])}
-    function kt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var ah=1e3,_E=1e3,NE="/-/reload";function lh({exporter:t},e){t&&!(0,dh.existsSync)(t.passwordsFile)&&uh(t.passwordsFile,"{}",e)}var gi=class{constructor(e,n,r,s){
+    includes(d.code??""))throw d}return G((0,Qn.join)(this.settings.runDir,Sm),(0,Qn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,We.readdirSync)(this.settings.
+    runDir)){let[,r]=jE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,We.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Qn.join)(this.settings.runDir,
+    `tls.${e}`)}};function kc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function ch(t,e){return kt(t)?{servers:t.servers.map(Pt),sentinels:t.sentinels.map(Pt)}:
+    e}function Jn(t,{clients:e}){return{host:rs(t),asClient:e!=="none",now:Date.now()}}function rs({hasServer:t,servers:e,sentinels:n,ordinal:r}){return Pt((t?e:n)[r])}
+    function kt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var lh=1e3,$E=1e3,WE="/-/reload";function fh({exporter:t},e){t&&!(0,uh.existsSync)(t.passwordsFile)&&mh(t.passwordsFile,"{}",e)}var wi=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=ah&&(this.triedAt=e,s&&uh(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+ah:1/0}fileContent(){let{
+    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=lh&&(this.triedAt=e,s&&mh(
+    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+lh:1/0}fileContent(){let{
     local:e,redisPort:n,sentinelPort:r}=this.settings,s=kt(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    o).flatMap(([a,d])=>{let{user:c,password:l}=Y(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:NE,timeout:_E,
-    agent:!1},s=await gn((0,ch.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function uh(t,e,n){
-    try{return G(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Si({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function vi({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var fh=1e4,rs=1e3,CE=2,LE=10,DE=5,FE=5e3;function kc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function mh(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return jE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?yh(i,s,r.value,"a new password"):r.value===o?$E(t,i,o,n):WE(t,i,n)}function jE(t,e){if(t.ignored===e)return gh(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function $E(t,e,n,r){
-    let{orders:s,log:o,memory:i}=hh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return ph(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+fh)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=CE*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:ph(t,f,n,o,"all members accept the new password")}function WE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:hh(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?gh(o.memory,"the Secret was changed back"):{...o,...Pc(t)}:UE(t,o,n)}function UE(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%LE===
-    DE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Pc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=FE;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*rs>a+fh,S=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:Pc(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
-    function Pc({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function hh(t,e,n){
+    o).flatMap(([a,d])=>{let{user:c,password:u}=Y(this.settings,"exporter",d);return u===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,u]]});return JSON.stringify(
+    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:WE,timeout:$E,
+    agent:!1},s=await gn((0,ph.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function mh(t,e,n){
+    try{return G(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function bi({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function Ri({plan:t,settings:e,memberNames:n},{
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var yh=1e4,ss=1e3,UE=2,BE=10,HE=5,VE=5e3;function Tc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function gh(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return qE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?vh(i,s,r.value,"a new password"):r.value===o?GE(t,i,o,n):YE(t,i,n)}function qE(t,e){if(t.ignored===e)return wh(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function GE(t,e,n,r){
+    let{orders:s,log:o,memory:i}=Sh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:u}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let l={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
+    return hh(t,l,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...l,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<u+yh)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=UE*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:hh(t,f,n,o,"all members accept the new password")}function YE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Sh(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?wh(o.memory,"the Secret was changed back"):{...o,...Ic(t)}:KE(t,o,n)}function KE(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%BE===
+    HE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Ic(t)};let{rejectedBy:c,unanswered:u}=o,l=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&u.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=VE;(l||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!l&&!o.seesDown&&d.polls*ss>a+yh,S=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:Ic(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
+    function Ic({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Sh(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function ph(t,e,n,r,s){return{...yh(e,n,t.used,s),log:r}}function yh({surveyedAt:t},e,n,r){return{memory:{...kc(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function gh(t,e){return{memory:t,orders:[],why:e}}var BE=3e3,HE=4,wi=class{constructor(e,n=mh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=kc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    log:s,memory:{...o,isLogged:!0}}}function hh(t,e,n,r,s){return{...vh(e,n,t.used,s),log:r}}function vh({surveyedAt:t},e,n,r){return{memory:{...Tc(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function wh(t,e){return{memory:t,orders:[],why:e}}var XE=3e3,zE=4,Ei=class{constructor(e,n=gh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Tc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return et(this.checkedAt,this.status.state==="stab\
-    le"?BE:rs)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<HE;u++){let{used:p,accepted:f}=n.active,
+    le"?XE:ss)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,u=e;for(let l=0;l<zE;l++){let{used:p,accepted:f}=n.active,
     m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:b=[],why:A,isStable:v}=this.decide(m,this.
-    memory,l),E=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let N=S.find(X=>X.do==="activate");if(!N){for(let X of S)
-    this.execute(X);return}if(!n.activate(N.used,N.accepted)){this.memory=E;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
+    memory,u),E=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let N=S.find(X=>X.do==="activate");if(!N){for(let X of S)
+    this.execute(X);return}if(!n.activate(N.used,N.accepted)){this.memory=E;return}this.generation++,r.clear(),u=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
     e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.
     add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){
-    if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),
-    a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,
-    ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
-    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};function Sh({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?"all":"serv\
-    ers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var bi=class{constructor(e,n,r){this.context=e;this.rotated=n;this.sentinelOrders=
-    r}context;rotated;sentinelOrders;driver=new wi(this);get of(){return{all:"the topology",servers:"the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){
+    if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:u})=>c.includes(u)).map(({who:u})=>u),
+    a=c=>{if(this.surveying=!1,r!==this.generation)return;let u=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:u,
+    ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:u})=>c&&u==="reply")?n.askMaster(
+    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};function bh({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?"all":"serv\
+    ers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Ai=class{constructor(e,n,r){this.context=e;this.rotated=n;this.sentinelOrders=
+    r}context;rotated;sentinelOrders;driver=new Ei(this);get of(){return{all:"the topology",servers:"the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){
     return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get secret(){return Ge(this.rotated.file)}get active(){let{used:e="",
-    accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){return ss(this.plan).filter(e=>e==="sentinel"||this.rotated.of!=="sentinels")}now(){return this.
+    accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){return os(this.plan).filter(e=>e==="sentinel"||this.rotated.of!=="sentinels")}now(){return this.
     context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`\
     volume: the passwords in ${r} cannot be written, so the previous password stays in use`;return this.log(W(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){
-    let s=Ic(this.context,e),o=this.commands(e,n);s&&o.length>0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.
-    rotated,{used:i,accepted:a}=this.active,d=f=>Y(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(
-    e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&
+    let s=_c(this.context,e),o=this.commands(e,n);s&&o.length>0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.
+    rotated,{used:i,accepted:a}=this.active,d=f=>Y(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],u=e==="server"||o!=="servers",l=r.users?s.internalUserCommands(
+    e):[["ACL","SETUSER","default",...c]],p=u?l:[];return n==="use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&
     (o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),
     p}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,{of:i}=this.rotated,a=o.sentinels.get(r.nearest)?.view?.master,d=i==="sentinels"?[]:r.servers,c=i===
-    "servers"?[]:r.sentinels,l=async(p,f,m)=>({who:`${p}:${f}`,kind:await this.ping(p,f,e),isMaster:m}),u=[...d.map(p=>l(p,s.redisPort,p===a)),...c.map(p=>l(p,s.sentinelPort,
-    !1))];Promise.all(u).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.view?.master;i===void 0?n("silent"):this.
+    "servers"?[]:r.sentinels,u=async(p,f,m)=>({who:`${p}:${f}`,kind:await this.ping(p,f,e),isMaster:m}),l=[...d.map(p=>u(p,s.redisPort,p===a)),...c.map(p=>u(p,s.sentinelPort,
+    !1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.view?.master;i===void 0?n("silent"):this.
     ping(i,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o(e,n),...Y(s,"agent",r)};return(await Ye(i,["PING"],vr,Ke)).kind}async askSeesPeerDown(e){
-    let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLICAS"),r("SENTINELS")]),a=[at(s).master,...dt(o).filter(
-    d=>vi(n,d)),...wr(i).filter(d=>Si(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};function ss({hasServer:t,hasSentinel:e}){return[...t?
-    ["server"]:[],...e?["sentinel"]:[]]}function Ic({transport:t,plan:e},n){return n==="server"?t.servers.link(e.me):t.sentinels.link(e.nearest)}var Ri=class{constructor(e,n){this.context=e;this.userPasswords=n;this.poll()}context;userPasswords;schedule=new J(rs);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
-    return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of ss(this.context.
+    let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLICAS"),r("SENTINELS")]),a=[dt(s).master,...ct(o).filter(
+    d=>Ri(n,d)),...wr(i).filter(d=>bi(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};function os({hasServer:t,hasSentinel:e}){return[...t?
+    ["server"]:[],...e?["sentinel"]:[]]}function _c({transport:t,plan:e},n){return n==="server"?t.servers.link(e.me):t.sentinels.link(e.nearest)}var Mi=class{constructor(e,n){this.context=e;this.userPasswords=n;this.poll()}context;userPasswords;schedule=new J(ss);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
+    return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of os(this.context.
     plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"\
-    stable",text:"one password"}:{state:"rotating",text:ss(this.context.plan).some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){
-    let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())if(this.logProblem(r,o),!!s){for(let i of ss(this.context.
+    stable",text:"one password"}:{state:"rotating",text:os(this.context.plan).some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){
+    let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())if(this.logProblem(r,o),!!s){for(let i of os(this.context.
     plan))this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(g("user-password-changed",{user:r,accepted:"both"}))}}catch{e(W(`volume: the passwords i\
     n ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;
     let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,
-    reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=Ic(this.context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(
-    ({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&this.pending[e].delete(s)})}}};var Ei=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
+    reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=_c(this.context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(
+    ({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&this.pending[e].delete(s)})}}};var Oi=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var VE=2e3,vh=2e3,Ai=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(VE);tick(e){let n=R(this.context.observed)?.
+    void 0&&this.redis.order("check",e)}catch{}}};var QE=2e3,Rh=2e3,xi=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(QE);tick(e){let n=R(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],vh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],vh)}};var qE=6e4,GE=5e3,YE=500,Mi=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
-    this.dueAt&&(this.dueAt=et(e,this.aheadMs===void 0?GE:qE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=KE(r,s);let o=Math.abs(this.aheadMs??0)>=zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Rh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Rh)}};var JE=6e4,ZE=5e3,eA=500,Pi=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    this.dueAt&&(this.dueAt=et(e,this.aheadMs===void 0?ZE:JE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=tA(r,s);let o=Math.abs(this.aheadMs??0)>=Qr;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=YE&&Number.isFinite(o)?o-(n+s)/2:void 0}};function KE(t,e){let n=e.
+    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=eA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function tA(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var wh=require("node:path");var XE=6e4,zE=65536,Oi=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(XE);get bytes(){return this.
-    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=_((0,wh.join)(
-    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-zE;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
+    t-o)?t-s:t-o}var Eh=require("node:path");var nA=6e4,rA=65536,ki=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(nA);get bytes(){return this.
+    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=_((0,Eh.join)(
+    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-rA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
-    d)}catch{}}};var bh=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Rh(t){let e=o=>oe(t,o,0),n=(o,i)=>oe(hr(t.
+    d)}catch{}}};var Ah=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Mh(t){let e=o=>oe(t,o,0),n=(o,i)=>oe(hr(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),residentMemory:e("used_memory_rss"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&
     r(/^db\d+$/,"expires")>0,keys:r(/^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_l\
@@ -944,149 +946,147 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var Ih=require("node:path");var Cc=require("node:path");var QE=.75,JE=.5,ZE=.1,eA=.01,Eh=16*2**20;function Tc({limit:t,configured:e}){return Math.max(QE*t,Jo(e))}function Ah(t,e,n){let{limit:r,configured:s,current:o,
-    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Tc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=JE*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+ZE*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Eh))),p=Math.min(eA*s,Eh/2);return u<s&&Math.abs(u-o)<p?o:u}var xh="maxmemory-lowered.json",tA=4e5,_c=100,Nc=1e4,nA=2**18,rA=Nc+2e3,Mh=["INFO","memory","replication"];function Ph(t){return JSON.parse(_((0,Cc.join)(t,xh))??
-    "null")??void 0}function kh(t,e){let n=Ph(t);return n?.run===e?n?.configured:void 0}var xi=class{constructor(e){this.context=e;this.lowering=Ph(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
+    "rejected_connections")}}}var Nh=require("node:path");var Dc=require("node:path");var sA=.75,oA=.5,iA=.1,aA=.01,Oh=16*2**20;function Nc({limit:t,configured:e}){return Math.max(sA*t,ti(e))}function xh(t,e,n){let{limit:r,configured:s,current:o,
+    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Nc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=oA*(r-d)*Math.max(0,1-t.used/s),u=a.map(({used:f,dataset:m,
+    occupied:y})=>Math.max(f+d+c-y,f-m+iA*s)),l=Math.floor(Math.min(s,Math.max(Math.min(...u),t.used-Oh))),p=Math.min(aA*s,Oh/2);return l<s&&Math.abs(l-o)<p?o:l}var Ih="maxmemory-lowered.json",dA=4e5,Cc=100,Lc=1e4,cA=2**18,lA=Lc+2e3,Ph=["INFO","memory","replication"];function Th(t){return JSON.parse(_((0,Dc.join)(t,Ih))??
+    "null")??void 0}function _h(t,e){let n=Th(t);return n?.run===e?n?.configured:void 0}var Ii=class{constructor(e){this.context=e;this.lowering=Th(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
-    Nc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
-    Mh);if(!o||typeof i!="string")return _c;let a=z(i),d=oe(a,"maxmemory",0),c=this.loweredFrom??d,l=Oh(a),u=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
-    rA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ah(l,u,f):c;await this.
-    apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:v,resident:E}of y)E>Tc(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=m<c,b=oe(a,"master\
-    _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=nA)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?_c:Math.min(
-    Nc,Math.max(_c,A/tA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
-    i)?.replyTo(Mh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Oh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
-    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Cc.join)(s.runDir,xh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
+    Lc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
+    Ph);if(!o||typeof i!="string")return Cc;let a=z(i),d=oe(a,"maxmemory",0),c=this.loweredFrom??d,u=kh(a),l=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
+    lA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?xh(u,l,f):c;await this.
+    apply(o,m,c);let y=[{...u,address:e.me},...l];for(let{address:v,resident:E}of y)E>Nc(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=m<c,b=oe(a,"master\
+    _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=cA)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?Cc:Math.min(
+    Lc,Math.max(Cc,A/dA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
+    i)?.replyTo(Ph)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...kh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
+    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Dc.join)(s.runDir,Ih);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
     G(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(q(i),this.lowering=
-    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Oh(t){let e=s=>oe(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
-    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var sA="server-baseline.json",oA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Th(t,e,n){let r=await iA(t,n);if(!r)return;let s=aA(r,(0,Ih.join)(e,sA)),o=`${kh(e,n)??
+    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function kh(t){let e=s=>oe(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
+    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var uA="server-baseline.json",pA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Ch(t,e,n){let r=await fA(t,n);if(!r)return;let s=mA(r,(0,Nh.join)(e,uA)),o=`${_h(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
-    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function iA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
-    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!If(o)&&!oA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
-    qs)),settings:Object.fromEntries([...Ae(r)].filter(([o])=>s(o)))}}function aA(t,e){let n=JSON.parse(_(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
-    t)}var os=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[oe(e,"unexpected_error_replies",0),dA(
-    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
-    filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
-    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function dA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
-    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),oe(hr(r),"failed_calls",0)]))}var Lc=6e4,_h=Lc+1e4,Nh=5e3,Pi=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
+    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function fA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
+    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Nf(o)&&!pA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
+    Gs)),settings:Object.fromEntries([...Ae(r)].filter(([o])=>s(o)))}}function mA(t,e){let n=JSON.parse(_(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
+    t)}var is=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[oe(e,"unexpected_error_replies",0),hA(
+    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([u,l])=>l>(this.failures.get(u)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([u])=>u).
+    filter(u=>!this.found.has(u));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((u,l)=>{let p=d&&K(d)?d[l]:void 0,f=p&&K(p)?
+    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let u of c)this.found.add(u);return c}};function hA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),oe(hr(r),"failed_calls",0)]))}var Fc=6e4,Lh=Fc+1e4,Dh=5e3,Ti=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
-    i.at<_h),n-(this.baselines.at(-1)?.at??-1/0)>=Nh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>_h)return;let{at:n,workload:r}=this.
-    latest,s=this.baselines.findLast(i=>n-i.at>=Nh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Sm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
-    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var cA=500,Zn=1500,lA=["SET",it,"","XX"],ki=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Pi;refusal;changedUsers=[];runtimeChanges;rejected=new os;run;firstPermissions=new Map;readings=new J(
-    Lc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new os),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    cA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...bh],Zn);if(e?.kind!=="reply")return;let n=z(String(e.reply)),r=Rh(
+    i.at<Lh),n-(this.baselines.at(-1)?.at??-1/0)>=Dh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Lh)return;let{at:n,workload:r}=this.
+    latest,s=this.baselines.findLast(i=>n-i.at>=Dh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?bm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
+    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var yA=500,Zn=1500,gA=["SET",at,"","XX"],_i=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Ti;refusal;changedUsers=[];runtimeChanges;rejected=new is;run;firstPermissions=new Map;readings=new J(
+    Fc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
+    new is),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
+    yA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ah],Zn);if(e?.kind!=="reply")return;let n=z(String(e.reply)),r=Mh(
     n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
     let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Th(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
+    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Ch(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
     let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],Zn);if(r?.kind!=="reply"||!K(r.reply))return;let s=r.reply.
-    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(qs));this.changedUsers=(o?[]:st(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
+    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(Gs));this.changedUsers=(o?[]:ot(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
     i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
     firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
     get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ee(en(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(lA,Zn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
+    this.context.settings.local,"test-write")),n=await e.request(gA,Zn);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
     n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ie(e),{clients:r=0,
     maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
     this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],Zn),[n]=e?.kind==="reply"?ro($t(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Ch(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Lh(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=uA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
-    d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:l}}}function uA({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
-    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Dh=require("node:dns/promises"),It=require("node:fs"),Dc=require("node:net"),qt=require("node:path"),Fc=require("node:timers/promises");var pA="hosts",fA=500;async function Fh(t){let{settings:e,resolve:n=$h,everyMs:r=fA}=t,s=rh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Fc.setTimeout)(r);await Promise.race([Promise.
-    all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return jh(e,
-    l),l}function jh(t,{servers:e,sentinels:n}){G(Oc(t),`${e.join(" ")}
+    "LIST"],Zn),[n]=e?.kind==="reply"?oo($t(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Fh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,u])=>u!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function jh(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=SA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
+    d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let u=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
+    outdatedSince:a,restartReason:u}}}function SA({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
+    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var $h=require("node:dns/promises"),It=require("node:fs"),jc=require("node:net"),qt=require("node:path"),$c=require("node:timers/promises");var vA="hosts",wA=500;async function Wh(t){let{settings:e,resolve:n=Bh,everyMs:r=wA}=t,s=ih(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async l=>{a.has(l)||i.has(l)||(a.add(l),await n(l).then(p=>i.set(l,p),()=>{}),a.delete(l))};for(;;){let l=(0,$c.setTimeout)(r);await Promise.race([Promise.
+    all(o.map(d)),l]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await l}let c=l=>l.map(p=>i.get(p)),u={servers:c(e.servers),sentinels:c(e.sentinels)};return Uh(e,
+    u),u}function Uh(t,{servers:e,sentinels:n}){G(Pc(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function $h(t){return(0,Dc.isIP)(t)!==0?t:(await(0,Dh.lookup)(t)).address}function Wh(t,e){let n=[...hi(t,e)].filter(([s])=>(0,Dc.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,qt.join)(t.runDir,pA);(0,It.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,It.rmdirSync)(r),(0,It.writeFileSync)(r,`${["127.0.0.1 lo\
+    `)}async function Bh(t){return(0,jc.isIP)(t)!==0?t:(await(0,$h.lookup)(t)).address}function Hh(t,e){let n=[...Si(t,e)].filter(([s])=>(0,jc.isIP)(s)===0).map(([s,
+    o])=>`${o} ${s}`),r=(0,qt.join)(t.runDir,vA);(0,It.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,It.rmdirSync)(r),(0,It.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var mA=5e3,jc="former-addresses.json",$c="sentinel.outdated";function Ii(t){return JSON.parse(_((0,qt.join)(t,jc))??"{}")}function Uh(t){return(0,It.existsSync)(
-    (0,qt.join)(t,jc))}function Bh(t){return(0,It.existsSync)((0,qt.join)(t,$c))}function Hh(t){q((0,qt.join)(t,$c))}async function Vh(t,e){let{settings:n,resolve:r=$h,
-    everyMs:s=mA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Ii(n.runDir)),c;for(;;){
-    await(0,Fc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Ch({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return hA(n,a,u.adopt),u.adopt}}function hA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Ii(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,qt.join)(r,jc),JSON.stringify(Object.fromEntries(a))),Jt((0,qt.join)(r,$c),"");let d=c=>c.
-    map(l=>s[l]);jh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var yA=1e3,Ti=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(yA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    `,{mode:420})}var bA=5e3,Wc="former-addresses.json",Uc="sentinel.outdated";function Ni(t){return JSON.parse(_((0,qt.join)(t,Wc))??"{}")}function Vh(t){return(0,It.existsSync)(
+    (0,qt.join)(t,Wc))}function qh(t){return(0,It.existsSync)((0,qt.join)(t,Uc))}function Gh(t){q((0,qt.join)(t,Uc))}async function Yh(t,e){let{settings:n,resolve:r=Bh,
+    everyMs:s=bA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((u,l)=>[u,o[l]])),d=Object.keys(Ni(n.runDir)),c;for(;;){
+    await(0,$c.setTimeout)(s);let u={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(u[p]=f)}let l=Fh({current:a,resolved:u,former:d,now:performance.
+    now()},c);if(c=l.pending,!!l.adopt)return RA(n,a,l.adopt),l.adopt}}function RA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(Ni(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,qt.join)(r,Wc),JSON.stringify(Object.fromEntries(a))),Jt((0,qt.join)(r,Uc),"");let d=c=>c.
+    map(u=>s[u]);Uh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var EA=1e3,Ci=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(EA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=Lh(
-    d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
+    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:u,memory:l}=jh(
+    d,this.memory,r.now());this.memory=l,this.hooks.requestRestart(l.restartReason,a);for(let p of u)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
     ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
-    o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
-    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(
-    u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
+    o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,u=(d===void 0?void 0:
+    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),l=await i();return{usage:{replica:l!==void 0&&d!==e.me&&o(l)===d&&d!==void 0?{usesFormerMaster:s(
+    l.master),isSyncing:l.syncing}:void 0,master:u&&{listsFormerReplica:u.length>0,listsThisReplicaAsFormer:u.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
     hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
-    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:Bh(e.runDir)||r.isFormer(
-    a),listsFormerReplica:dt(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
-    tence"]);return typeof n=="string"?Hs(n):void 0}};var qh=1e4,gA=5e3;function Gh(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=gA?Wc({staleVoteSince:o},
+    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=dt(o).master;return{master:r.canonical(a),isOutdated:qh(e.runDir)||r.isFormer(
+    a),listsFormerReplica:ct(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
+    tence"]);return typeof n=="string"?Vs(n):void 0}};var Kh=1e4,AA=5e3;function Xh(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=AA?Bc({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[g("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
-    le master_down votes"}:Wc({},"the local Sentinel has no stale master_down vote"):Wc({},"the local Sentinel does not reply, considers the master down, or is in a\
-     failover")}function Wc(t,e){return{memory:t,orders:[],why:e}}var _i=class{constructor(e,n=Gh){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(qh);tick(e){return this.schedule.startIfDue(
+    le master_down votes"}:Bc({},"the local Sentinel has no stale master_down vote"):Bc({},"the local Sentinel does not reply, considers the master down, or is in a\
+     failover")}function Bc(t,e){return{memory:t,orders:[],why:e}}var Li=class{constructor(e,n=Xh){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(Kh);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
-    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var SA=1e4,vA="0".repeat(40),Ni=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
+    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var MA=1e4,OA="0".repeat(40),Di=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
-    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=at(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>wA(this.context,c)),d=i&&(a||await this.
+    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=dt(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>xA(this.context,c)),d=i&&(a||await this.
     listsStaleReplica(o));e({seesMasterUp:i,others:wr(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
-    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=wr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
-    let u=[vA,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
+    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=wr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:u}of a.filter(({flags:l})=>l.includes("master_down"))){
+    let l=[OA,d].map(p=>[c,u,p,0,s,e.me,o,0]);await i?.runAll(l.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
-    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=cd(z(String(a)));return dt(o).filter(c=>c.flags.includes("s_down")&&!vi(this.context,c)).some(({host:c,
-    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function wA(t,e){let n=Ae(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Si(t,r)&&Number(n.get("last-h\
-    ello-message"))>SA}var Qh=require("node:fs"),Jh=require("node:path");function Ci(t,e){let n=Yh(t),r=Yh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Kh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Yh(t){return t.split("-",1).join().split(".").map(Number)}var bA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
+    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=pd(z(String(a)));return ct(o).filter(c=>c.flags.includes("s_down")&&!Ri(this.context,c)).some(({host:c,
+    port:u})=>!d.some(l=>l.host===c&&l.port===u))}};function xA(t,e){let n=Ae(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!bi(t,r)&&Number(n.get("last-h\
+    ello-message"))>MA}var ey=require("node:fs"),ty=require("node:path");function Fi(t,e){let n=zh(t),r=zh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Qh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function zh(t){return t.split("-",1).join().split(".").map(Number)}var PA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
     is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replica\
-    tion-enabled":{engine:"valkey",version:"9.1.1"}},Xh={redis:"8.2.2",valkey:"8.1.4"};function RA(t){return bA[t]}function EA(t,e,n){let r=RA(t);return!r||(r.engine??
-    e)===e&&Ci(n,r.version)}function zh(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>EA(i,e,n));return r.filter(s).join(`
-    `)}var AA=5e3,Li=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,Qh.readFileSync)((0,Jh.join)(e.settings.configDir,"redis.conf"),"u\
+    tion-enabled":{engine:"valkey",version:"9.1.1"}},Jh={redis:"8.2.2",valkey:"8.1.4"};function kA(t){return PA[t]}function IA(t,e,n){let r=kA(t);return!r||(r.engine??
+    e)===e&&Fi(n,r.version)}function Zh(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>IA(i,e,n));return r.filter(s).join(`
+    `)}var TA=5e3,ji=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,ey.readFileSync)((0,ty.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
-    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+AA,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
-    r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=Xh[n];if(!Ci(s,o))return this.giveUp(`it can crash versions\
+    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+TA,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
+    r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=Jh[n];if(!Fi(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Fi=require("node:fs"),ds=require("node:fs/promises"),as=require("node:path");var Zh=5e3,is=2e3,MA="keep-settings",Di=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Fi.readFileSync)((0,as.join)(s.configDir,
-    i),"utf8");r.hasServer&&(this.expectedServer=_f(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Nf(o("sentinel.conf"),s.quorum))}context;host;checks=new J(
-    Zh);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?Zo*1e3:2*Zh;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Wi=require("node:fs"),cs=require("node:fs/promises"),ds=require("node:path");var ny=5e3,as=2e3,_A="keep-settings",$i=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Wi.readFileSync)((0,ds.join)(s.configDir,
+    i),"utf8");r.hasServer&&(this.expectedServer=Lf(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Df(o("sentinel.conf"),s.quorum))}context;host;checks=new J(
+    ny);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?ni*1e3:2*ny;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(W(`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.context.transport.localServer;if(!this.expectedServer||!e)
     return;let n=[...this.expectedServer.keys()].filter(d=>d!=="appendonly"||!this.host.overridesAof()),r=this.host.followerRole(),s=await e.request(["CONFIG","GET",
-    ...n,qn],is);if(s.kind!=="reply")return;let o=Ae(s.reply);r&&r===this.host.followerRole()&&await this.reapplyIfChanged("role",o,qn,No(r.skipsRejected===!0));let i=Hr(
+    ...n,qn],as);if(s.kind!=="reply")return;let o=Ae(s.reply);r&&r===this.host.followerRole()&&await this.reapplyIfChanged("role",o,qn,Do(r.skipsRejected===!0));let i=Vr(
     this.expectedServer,o);await this.restore(e,["CONFIG","SET"],i);let a=i.find(({setting:d})=>d==="replica-read-only");a&&this.changes.get(a.setting)?.isRestored&&
-    this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of Hr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(e),!0))}async checkSentinel(){
+    this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of Vr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(e),!0))}async checkSentinel(){
     let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)return;let o=this.host.downAfter(),
-    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],is),s.request(["SENTINEL","DEBUG"],is)]);if(a.kind==="reply"){let l=Hr(Ae(n.sentinelDebug),
-    Ae(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=Ae(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
-    "down-after",l,Tf,String(o));let p=Hr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.includes("s_down")&&await this.
+    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],as),s.request(["SENTINEL","DEBUG"],as)]);if(a.kind==="reply"){let u=Vr(Ae(n.sentinelDebug),
+    Ae(a.reply));await this.restore(s,["SENTINEL","DEBUG"],u)}if(i.kind==="reply"){let u=Ae(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
+    "down-after",u,Cf,String(o));let p=Vr(this.expectedSentinel,u);await this.restore(s,["SENTINEL","SET",n.masterName],p),u.get("flags")?.includes("s_down")&&await this.
     checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.handle({setting:"monitor",
-    found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,ds.readFile)((0,as.join)(
+    found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,cs.readFile)((0,ds.join)(
     n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted].map(i=>Y(n,"sentinel",i));for(let i of["user","password"]){let a=i==="user"?"auth-user":"aut\
-    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,tt(f)].includes(d)))continue;let u=["SENTI\
-    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],is))}}async monitorAgain(){let{
-    dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,as.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
-    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Ys(await(0,ds.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
-    sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,ds.appendFile)(o,`
+    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",u=c]=o.map(f=>f[i]);if([c,u].some(f=>[f,nt(f)].includes(d)))continue;let l=["SENTI\
+    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([l],as))}}async monitorAgain(){let{
+    dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ds.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
+    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Xs(await(0,cs.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
+    sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,cs.appendFile)(o,`
     ${c.join(`
     `)}
-    `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],is))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Fi.existsSync)((0,as.join)(r.runDir,MA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Bc=require("node:net"),Hc=require("node:path");var wn=require("node:crypto"),ry=require("node:fs"),sy=require("node:net"),ji=require("node:path");var OA="Create the Secret, or add the missing key to it",xA="1.3.6.1.5.5.7.3.1",PA="1.3.6.1.5.5.7.3.2";function er(t,e){let n={};for(let[i,a]of Object.entries(re))
-    try{n[i]=(0,ry.readFileSync)((0,ji.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,ji.join)(t,a)} cannot be read (${c}). Make it read\
-    able for the pod's group`}:{missing:!0,fault:`${(0,ji.join)(t,a)} is missing. ${OA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:kA({cert:r,key:s,ca:o},
-    e)}}catch(i){return{fault:i.message}}}function kA(t,{host:e,asClient:n,now:r}){let s=ey(t.cert,re.cert),o=ey(t.ca,re.ca),[i]=s;if(!i.checkPrivateKey(IA(t.key)))
-    throw new Error(`${re.key} does not match the certificate in ${re.cert}. Use the key that the certificate was issued for`);let a=TA(s,o);for(let c of a)_A(c,r);
-    NA(i,e),CA(i,n);let d=(0,wn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
-    parse(c)))}}function ey(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
+    `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],as))}async handle(e,n){
+    let{settings:r,clock:s}=this.context,o=!(0,Wi.existsSync)((0,ds.join)(r.runDir,_A))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Vc=require("node:net"),qc=require("node:path");var wn=require("node:crypto"),iy=require("node:fs"),ay=require("node:net"),Ui=require("node:path");var NA="Create the Secret, or add the missing key to it",CA="1.3.6.1.5.5.7.3.1",LA="1.3.6.1.5.5.7.3.2";function er(t,e){let n={};for(let[i,a]of Object.entries(re))
+    try{n[i]=(0,iy.readFileSync)((0,Ui.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Ui.join)(t,a)} cannot be read (${c}). Make it read\
+    able for the pod's group`}:{missing:!0,fault:`${(0,Ui.join)(t,a)} is missing. ${NA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:DA({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function DA(t,{host:e,asClient:n,now:r}){let s=ry(t.cert,re.cert),o=ry(t.ca,re.ca),[i]=s;if(!i.checkPrivateKey(FA(t.key)))
+    throw new Error(`${re.key} does not match the certificate in ${re.cert}. Use the key that the certificate was issued for`);let a=jA(s,o);for(let c of a)$A(c,r);
+    WA(i,e),UA(i,n);let d=(0,wn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    parse(c)))}}function ry(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
     o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new wn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function IA(t){if(t.includes("ENCRYPTED"))throw new Error(`${re.key} has a passphrase. Store the key unencrypted`);try{return(0,wn.createPrivateKey)(
-    t)}catch{throw new Error(`${re.key} contains no PEM private key`)}}function TA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>ty(d,o));
-    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&ty(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
-    `no CA in ${re.ca} has signed the certificate in ${re.cert}, whose issuer is ${ay(r)}. Add the root CA to ${re.ca}, and append any intermediate CAs to the certi\
-    ficate`)}function ty(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function _A({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+     damaged`)}})}function FA(t){if(t.includes("ENCRYPTED"))throw new Error(`${re.key} has a passphrase. Store the key unencrypted`);try{return(0,wn.createPrivateKey)(
+    t)}catch{throw new Error(`${re.key} contains no PEM private key`)}}function jA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>sy(d,o));
+    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&sy(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
 immutable: true
 ---
 apiVersion: v1
@@ -1103,697 +1103,699 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-8a651ad3
+  name: cache-agent-f4252323
 data:
   agent.cjs.part2: |
-    cate ${ay(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${ny(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${ny(t)}. W\
-    ait, or correct the node's clock`)}function oy({cert:t},e){return iy(new wn.X509Certificate(t),e)}function iy(t,e){return((0,sy.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function NA(t,e){if(iy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
-    not include this pod's host name ${e}. Its names are ${r}`)}function CA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(xA))throw new Error("the \
-    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(PA))throw new Error("the certificate is not valid for a cli\
+    `no CA in ${re.ca} has signed the certificate in ${re.cert}, whose issuer is ${ly(r)}. Add the root CA to ${re.ca}, and append any intermediate CAs to the certi\
+    ficate`)}function sy(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function $A({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+    cate ${ly(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${oy(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${oy(t)}. W\
+    ait, or correct the node's clock`)}function dy({cert:t},e){return cy(new wn.X509Certificate(t),e)}function cy(t,e){return((0,ay.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    e))!==void 0}function WA(t,e){if(cy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    not include this pod's host name ${e}. Its names are ${r}`)}function UA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(CA))throw new Error("the \
+    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(LA))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
-    function ny(t){return new Date(t).toISOString().replace(".000Z","Z")}function ay(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function dy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var $i=1,Uc="in use";function cy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function Wi(t){return dy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),$i)}var ly=5e3;function uy(){return{polledAt:Number.NEGATIVE_INFINITY}}function py(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
-    n&&!i)return{memory:e,orders:[],why:Uc};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
+    function oy(t){return new Date(t).toISOString().replace(".000Z","Z")}function ly(t){return`'${(t??"").split(`
+    `).join(", ")}'`}function uy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Bi=1,Hc="in use";function py(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function Hi(t){return uy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Bi)}var fy=5e3;function my(){return{polledAt:Number.NEGATIVE_INFINITY}}function hy(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
+    n&&!i)return{memory:e,orders:[],why:Hc};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
     s===n,d=[{do:"poll"}];if(!a&&s!==void 0&&d.unshift({do:"load"}),t.sentinelRuns&&(o!==n||i)){if(o===void 0)return{memory:{polledAt:r},orders:d,why:"it is not kno\
     wn yet which certificate the local Sentinel uses"};let c=t.isSentinelUntrusted?"untrusted-certificate":"new-certificate";return{memory:{polledAt:r,restartReason:o===
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
-    orders:[],log:[g("certificate-in-use",{id:n})],why:Uc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Ui=class{constructor(e,n=py){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=uy();schedule=new J(ly);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
+    orders:[],log:[g("certificate-in-use",{id:n})],why:Hc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Vi=class{constructor(e,n=hy){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=my();schedule=new J(fy);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
-    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
-    decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
-    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Bi=864e5,LA=14*Bi,Hi=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Ui(
+    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:u,orders:l,log:p=[],why:f}=this.
+    decide(c,this.memory);this.memory=u,this.why=f,n.requestRestart(u.restartReason,u.polledAt);for(let m of p)n.log(m);for(let m of l)m.do==="load"?n.loadCertificate():
+    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var qi=864e5,BA=14*qi,Gi=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Vi(
     this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.
-    floor((this.tlsStore.current.expiresAt-Date.now())/Bi*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
+    floor((this.tlsStore.current.expiresAt-Date.now())/qi*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
     context.plan}get sentinelRuns(){return this.context.observed.sentinel.state==="running"}get announcesAddresses(){let{plan:e,memberNames:n,transport:r}=this.context,
-    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,Bc.isIP)(i)!==0&&(0,Bc.isIP)(n.canonical(i))===0)}now(){
+    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,Vc.isIP)(i)!==0&&(0,Vc.isIP)(n.canonical(i))===0)}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.context.settings.tls?.transition&&this.readReplicas(),
-    this.tlsStore.current.id}async readReplicas(){this.replicas=dt(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
+    this.tlsStore.current.id}async readReplicas(){this.replicas=ct(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
     if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=er(s.dir,Jn(n,s));if(!o){
     i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.
     current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(W(`certifica\
-    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>LA||e-this.warnedAt<Bi)return;this.warnedAt=e;let s=Number((r/Bi).toFixed(
+    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>BA||e-this.warnedAt<qi)return;this.warnedAt=e;let s=Number((r/qi).toFixed(
     1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n,transport:r}=this.context,s=Object.
-    entries(hd(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(W(`the server rejected the new ce\
-    rtificate: ${o.message}`))}askCertificates(e){let n=_((0,Hc.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=xc(/^tls-cert-file .*$/m.exec(
+    entries(Sd(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(W(`the server rejected the new ce\
+    rtificate: ${o.message}`))}askCertificates(e){let n=_((0,qc.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=kc(/^tls-cert-file .*$/m.exec(
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
-    context,r=e.hasServer?n.servers.link(e.me):void 0;return xc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
+    context,r=e.hasServer?n.servers.link(e.me):void 0;return kc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
     endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],vr,Ke)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(re).map(n=>mr((0,Hc.join)(e,n))).join(" ")}};var DA=1e3,fy=1e4,FA=2e3,jA=6e5,my=500;function hy(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h($A,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+DA;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(Vc(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:my};if(r.sentinels.filter(f=>!te(t.sentinels.get(f),n)).
-    length>=x(r.sentinels.length))return h(Vc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=jA;if(!u&&n-c>=fy)return h(Vc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=FA;return{memory:{hadReplicas:!0,sentAt:u?
-    n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [g("clients-redirected",{seconds:fy/1e3,reason:"master-isolated"})]:void 0,again:my}}var $A={};function Vc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
-    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var WA=2e3,yy=150;function Vi({realNow:t,wallClockOffset:e=0}){return Cn(t+e)}function gy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=x(r.sentinels.
-    length),c=L(t,i),l=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Cs(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
-     performing the failover");if(s-i>=WA)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Vi(t))return h({...e,outcome:"failed"},"a\
-     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let v=u.every(N=>N.askedAt>=i||te(N,s,yy));if(c.
-    answered<d||!(r.strict||v))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
-    number}]}}let p=v=>v.vote?.order===a&&(r.strict||I(v,i)),f=u.filter(p).flatMap(({vote:v})=>v??[]),m=f.filter(({leader:v,epoch:E})=>v===o&&E===e.epoch).length;if(m>=
-    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(v=>!p(v)&&v.contact==="answered"&&!te(v,s,yy));if(f.length<d||m+y.length>=d)return l(
+    context.settings.tls?.dir??"";return Object.values(re).map(n=>mr((0,qc.join)(e,n))).join(" ")}};var HA=1e3,yy=1e4,VA=2e3,qA=6e5,gy=500;function Sy(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(GA,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+HA;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(Gc(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:gy};if(r.sentinels.filter(f=>!te(t.sentinels.get(f),n)).
+    length>=x(r.sentinels.length))return h(Gc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:u=Number.NEGATIVE_INFINITY}=e,l=c===void 0||n-
+    c>=qA;if(!l&&n-c>=yy)return h(Gc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-u>=VA;return{memory:{hadReplicas:!0,sentAt:l?
+    n:c,droppedAt:p?n:u,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:l?
+    [g("clients-redirected",{seconds:yy/1e3,reason:"master-isolated"})]:void 0,again:gy}}var GA={};function Gc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var YA=2e3,vy=150;function Yi({realNow:t,wallClockOffset:e=0}){return Cn(t+e)}function wy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=x(r.sentinels.
+    length),c=L(t,i),u=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ls(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
+     performing the failover");if(s-i>=YA)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Yi(t))return h({...e,outcome:"failed"},"a\
+     Sentinel reports an epoch that only a forged message can produce");let l=[...t.sentinels.values()];if(a===void 0){let v=l.every(N=>N.askedAt>=i||te(N,s,vy));if(c.
+    answered<d||!(r.strict||v))return u(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...u(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
+    number}]}}let p=v=>v.vote?.order===a&&(r.strict||I(v,i)),f=l.filter(p).flatMap(({vote:v})=>v??[]),m=f.filter(({leader:v,epoch:E})=>v===o&&E===e.epoch).length;if(m>=
+    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=l.filter(v=>!p(v)&&v.contact==="answered"&&!te(v,s,vy));if(f.length<d||m+y.length>=d)return u(
     e);let S=Math.max(e.epoch,...f.map(v=>v.epoch))+1,b=f.filter(v=>v.epoch>=e.epoch&&v.leader!==o),A=b.some(({leader:v})=>b.filter(E=>E.leader===v).length>=d&&v!==
-    "*"&&!(r.strict&&r.sentinelIds.includes(v)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var UA=16e3,BA=1e3,qi={own:250,servers:250},tr=h(void 0,"the master makes progress, or this pod cannot judge that");function Sy(t,e,n){let{plan:r}=t,s=R(t);if(!n||
-    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return tr;let{epoch:o,master:i,isWritable:a}=VA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return tr;
-    let d=e?.epoch===o?e:void 0,c=!s||!zt(s);return!(c&&!qA(t,s,i))&&!GA(t,n,i,d)?!c&&j(t,i)?tr:{...tr,needs:{servers:c?500:1e3}}:YA(t,n,i)?tr:HA(t,d,o,i)}function HA(t,e,n,r){
-    let{now:s}=t,o=R(t),i=D(t,r),a=vy(t),d=e&&{...e,waitedMs:e.waitedMs+KA(t,e.countedAt)};if(d&&XA(t,d,a))return{...tr,needs:qi};let c=d??{epoch:n,since:s,waitedMs:0,
-    countedAt:s,fromOffset:a},l=Math.max(c.since,s-BA),u=o?.linkUp?k(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
-    suspectsMaster||p.waitedMs<wy(t,p,a)?h(p,"the replica waits for the master's writes",qi):{...h({...p,suspectsMaster:!0},"the master makes no progress",qi),log:[
-    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function VA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
-    e.term:(T(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function qA(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(te(r,t.now)||
+    "*"&&!(r.strict&&r.sentinelIds.includes(v)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var KA=16e3,XA=1e3,Ki={own:250,servers:250},tr=h(void 0,"the master makes progress, or this pod cannot judge that");function by(t,e,n){let{plan:r}=t,s=R(t);if(!n||
+    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return tr;let{epoch:o,master:i,isWritable:a}=QA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return tr;
+    let d=e?.epoch===o?e:void 0,c=!s||!zt(s);return!(c&&!JA(t,s,i))&&!ZA(t,n,i,d)?!c&&j(t,i)?tr:{...tr,needs:{servers:c?500:1e3}}:eM(t,n,i)?tr:zA(t,d,o,i)}function zA(t,e,n,r){
+    let{now:s}=t,o=R(t),i=D(t,r),a=Ry(t),d=e&&{...e,waitedMs:e.waitedMs+tM(t,e.countedAt)};if(d&&nM(t,d,a))return{...tr,needs:Ki};let c=d??{epoch:n,since:s,waitedMs:0,
+    countedAt:s,fromOffset:a},u=Math.max(c.since,s-XA),l=o?.linkUp?k(t.servers.get(i??""),u):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??l?.offset};return p.
+    suspectsMaster||p.waitedMs<Ey(t,p,a)?h(p,"the replica waits for the master's writes",Ki):{...h({...p,suspectsMaster:!0},"the master makes no progress",Ki),log:[
+    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function QA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
+    e.term:(T(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function JA(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(te(r,t.now)||
     r.askedAt<s||r.contact==="refused")return!1;let o=k(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!j(t,n)?!1:
-    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function GA(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
-    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!Ne(a)&&vy(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
-    includes(e.ordinal)):te(a,o)}function vy(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function YA(t,e,n){let r=[e,...T(t)].map(({ordinal:i})=>i);if(!be(
+    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function ZA(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
+    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!Ne(a)&&Ry(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
+    includes(e.ordinal)):te(a,o)}function Ry(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function eM(t,e,n){let r=[e,...T(t)].map(({ordinal:i})=>i);if(!be(
     r,t.plan.servers.length))return!0;let{server:s,isStopping:o}=j(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&Yn(t,e)}
-    function KA(t,e){let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+qi.own,
-    e)),a=i(o.askedAt,o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function XA(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&
-    r<=t.plan.maxLag)return!0;let i=Math.max(r,wy(t,e,n));return n-s>=UA*i/1e3}function wy({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}
-    function by(t,e){if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,...T(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,
-    quorum:s}=t.plan;return n.length>=Math.max(x(r.length),Math.min(s,r.length-1))}var zA=5e3,QA=3e3,JA=2e3,ZA=1e3;function Ry(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*Rt);if(a&&tM(a,n,i))return h({reason:"server-\
+    function tM(t,e){let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+Ki.own,
+    e)),a=i(o.askedAt,o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function nM(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&
+    r<=t.plan.maxLag)return!0;let i=Math.max(r,Ey(t,e,n));return n-s>=KA*i/1e3}function Ey({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}
+    function Ay(t,e){if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,...T(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,
+    quorum:s}=t.plan;return n.length>=Math.max(x(r.length),Math.min(s,r.length-1))}var rM=5e3,sM=3e3,oM=2e3,iM=1e3;function My(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*Rt);if(a&&dM(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
-    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&sM(t))?ZA:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
-    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?nM(t,n):Gi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
-    return d?Gi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(by(
-    t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+QA:void 0;return eM(t,n,{...c,afterMs:l},s)}function eM(t,e,n,r){
-    let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&zt(i)&&!r;if(!(!a&&n.reason==="master-down"||I(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Gi;let c={sentinels:100,
-    servers:500};if(a&&Ne(t.servers.get(D(t,e.master)??""))||!Yi(t,e.epoch)){let{answered:u}=L(t,o-F),f=u<x(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
-    o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function tM(t,{
+    master's process is not running");if(n.isWritable!==M(t)){let l=n.isWritable&&!(i&&uM(t))?iM:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:l},"the phase has changed",p)}if(i)return n.isWritable?cM(t,n):Xi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    return d?Xi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(Ay(
+    t,r))return h(c,"a majority of the servers receives nothing from the master");let u=d?o.downAfter+sM:void 0;return aM(t,n,{...c,afterMs:u},s)}function aM(t,e,n,r){
+    let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&zt(i)&&!r;if(!(!a&&n.reason==="master-down"||I(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Xi;let c={sentinels:100,
+    servers:500};if(a&&Ne(t.servers.get(D(t,e.master)??""))||!zi(t,e.epoch)){let{answered:l}=L(t,o-F),f=l<x(s.sentinels.length)?kn(t,l):"Waiting for the Sentinels t\
+    o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function dM(t,{
     epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
-    var Gi=h(void 0,"the master is up");function Yi({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=I(o,n-F);i?.subjectivelyDown&&i.epoch>=r&&s++}
-    return s>=e.quorum}function Ki(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||Yi(t,s)?!1:[...t.sentinels.values()].flatMap(i=>I(i,n)??[]).some(i=>i.master===
-    r&&i.met&&!i.subjectivelyDown)}function nM(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=I(s,r-F);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=Or(t,o.master)===void 0?0:zA,d={reason:rM(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
-    tinel reports ${o.master} as master`,{sentinels:200})}return Gi}function rM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(Q(t).some(d=>d.term.epoch>
+    var Xi=h(void 0,"the master is up");function zi({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=I(o,n-F);i?.subjectivelyDown&&i.epoch>=r&&s++}
+    return s>=e.quorum}function Qi(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||zi(t,s)?!1:[...t.sentinels.values()].flatMap(i=>I(i,n)??[]).some(i=>i.master===
+    r&&i.met&&!i.subjectivelyDown)}function cM(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=I(s,r-F);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=Or(t,o.master)===void 0?0:rM,d={reason:lM(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
+    tinel reports ${o.master} as master`,{sentinels:200})}return Xi}function lM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(Q(t).some(d=>d.term.epoch>
     e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-F,i=k(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Or(t,d)??n.ordinal)!==n.ordinal&&
-    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=JA);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function sM(t){let e=R(t);return e?.role!=="replic\
-    a"?!1:Ve(t).every(n=>{let r=k(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var oM=1e4,Ey=750,iM={own:250,servers:250},aM=128,cs={samples:[],replicas:[]};function Ay(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
-    "master"&&a.replicas.length===0)return h(cs,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:cs,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
-    cs?Pe(t)-ls(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=l.replicas.find(
-    E=>E.ordinal===A);A!==r.ordinal&&m.push(dM(t,a,A,f,v))}m.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:m,samples:cM(f,m.at(-1)?.offset??c)},S=o&&
-    o.replicas<r.minReplicas&&i-o.askedAt<Ey;return m.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=Ey))?h(y,"a replica may be falling behind",iM):h(y,"no replica i\
-    s falling behind")}function dM(t,e,n,r,s){let o=D(t,n),i=Pe(t),a=ls(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
-    c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-yt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
-    info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
-    address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:l>f,isLoading:d.length>0&&
-    d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function cM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=aM)return n;let r=i=>n.
-    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function ls({maxLag:t}){return t||oM}function Xi({
-    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var lM=1500;function My(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=pM(t,e,s,r);return uM(t,e)?{epoch:s,
+    !i.some(({address:u,online:l,lagMs:p})=>u===d&&l&&p<=oM);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function uM(t){let e=R(t);return e?.role!=="replic\
+    a"?!1:Ve(t).every(n=>{let r=k(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var pM=1e4,Oy=750,fM={own:250,servers:250},mM=128,ls={samples:[],replicas:[]};function xy(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
+    "master"&&a.replicas.length===0)return h(ls,"not master");let{replicationId:d,offset:c}=a,u=e.replicationId===d?e:ls,l=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
+    ls?Pe(t)-us(r)-1:l},f=u.samples.at(-1)?.offset===c?u.samples:[...u.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=u.replicas.find(
+    E=>E.ordinal===A);A!==r.ordinal&&m.push(hM(t,a,A,f,v))}m.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:m,samples:yM(f,m.at(-1)?.offset??c)},S=o&&
+    o.replicas<r.minReplicas&&i-o.askedAt<Oy;return m.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=Oy))?h(y,"a replica may be falling behind",fM):h(y,"no replica i\
+    s falling behind")}function hM(t,e,n,r,s){let o=D(t,n),i=Pe(t),a=us(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,u=-1/0;for(let S of d)
+    c=Math.max(c,S.offset),S.offset>0&&(u=Math.max(u,i-S.lagMs-gt));let l=t.servers.get(o);l?.info?.linkUp&&l.info.replicationId===e.replicationId&&(c=Math.max(c,l.
+    info.offset),u=Math.max(u,l.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
+    address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:u>f,isLoading:d.length>0&&
+    d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function yM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=mM)return n;let r=i=>n.
+    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function us({maxLag:t}){return t||pM}function Ji({
+    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var gM=1500;function Py(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=vM(t,e,s,r);return SM(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=j(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
-    function uM({plan:t},e){let n=t.holdsReplies?Xi(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function pM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
-    persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=zi(e.filter(({lagMs:m})=>m>=lM)),f={id:d.replicationId,offset:d.
-    offset};return{epoch:n,lagging:zi(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
-    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:zi(c),unpromotable:zi(u)}}function zi(t){return t.map(({ordinal:e})=>e).sort()}function Oy(t,e){let n=Math.
+    function SM({plan:t},e){let n=t.holdsReplies?Ji(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function vM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
+    persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=Zi(e.filter(({lagMs:m})=>m>=gM)),f={id:d.replicationId,offset:d.
+    offset};return{epoch:n,lagging:Zi(c),unpromotable:p,stoppedAt:f}}let u=e.find(({isOnline:p})=>p);if(!u||c.length===0)return;let l=c.filter(({isSlow:p,lagMs:f})=>p&&
+    (!u.isLagging||f-u.lagMs>o/2));return{epoch:n,lagging:Zi(c),unpromotable:Zi(l)}}function Zi(t){return t.map(({ordinal:e})=>e).sort()}function ky(t,e){let n=Math.
     max(...e.map(({term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,
     position:c})=>c&&d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,
-    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function xy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:P})=>P)],u=l.filter(({term:P})=>P.master!==
-    void 0),p=u.filter(P=>bt(P,a.term.lineage)),f=u.filter(({position:P})=>P?.epoch!==0||P.isUnreadable),m=f.filter(P=>!p.includes(P)).map(({ordinal:P})=>P);if(us(t)&&
-    m.length>0&&m.length>=f.length/2)return`the volumes of ${fe([a.ordinal,...m].sort())} are from different topologies. ${sn}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
-    return;let y=P=>qc(t,P),S=a.position.epoch>0,b=p.reduce((P,{term:ee})=>ee.epoch>P.epoch?ee:P,a.term);if(S&&d.includes(b.master??-1)&&!(r.holdsReplies&&b.isWritable))
-    return y(`the last master, server ${b.master}, is not back`);if(n)return;let A=`${fe(d)} may have newer data`,v=Math.min(x(r.servers.length),r.hasSentinel?1/0:l.
-    length),E=p.length<l.length,N=p.filter(({ordinal:P})=>!(E&&d.includes(P)));return us(t)&&l.some(({term:P})=>P.lineage!==void 0)&&N.length<v?y(E?`a volume is new\
-    , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!Gc(t,a)?y(A):void 0}function us({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function qc({plan:t},e){
-    return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function Gc(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
-    n.wasMaster===!0&&n.repair!=="shortened"}var ky=2e3,fM=3e3;function Qi(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=wM(e),i=vM(t,s,o);if(i)return i;let a=mM(t,e)?Oy(o,[s,...r]):o,d=Math.max(n.servers.length,
-    ...fr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),l=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[u]=a;
-    if(!u)return bn(c);let p=c.filter(b=>!(pt(u)&&bM(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=SM(t,f);if(m)return m;let y=EM(t,f),S=pt(
-    u)?void 0:xy(t,f,y);return S?{waitsFor:S}:y?hM(f):yM(t,f)}function mM(t,{own:e,since:n}){let r=Ji(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!ie(
-    r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function hM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>Mr(o,e));return s?{choice:Kc(s),isCertain:!0}:
-    IM(e,n,r)}function yM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Kc(n),isCertain:Mr(n,r)},c=gM(t,e);if(c.length>0)return{waitsFor:qc(
-    t,`${fe(c)} may have newer data`)};if(d.isCertain&&pt(n))return d;let l=p=>!pt(n)&&Yc(t,s,p)==="loading",u=o.filter(p=>l(p)||MM(t,p,n,i.master,a));return u.length>
-    0?bn(u):OM(t,e)??d}function gM(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!us(t)||r.position.
-    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(pt(r)&&Mr(r,o.filter(l)))return[];let u=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
-    epoch;if(s.some(u))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Q(t)].filter(y=>l(y)&&y.term.epoch>
-    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===Ji(t,n,y)))}function SM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,
-    d=AM(t,i,a),c=o.filter(u=>{let p=Yc(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!pt(n))});return c.length>0&&RM(t,n,a)?bn(c):i.epoch===0&&s.includes(0)&&
-    Yc(t,r,0)!==void 0?bn([0]):void 0}function Ji(t,e,n){return n===e.ordinal?e:j(t,n)}function Yc(t,e,n){return Ji(t,e,n)?.server}function vM(t,e,n){let r=Af(t,e)&&
-    n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...Kc(r),isForced:!0},isCertain:!1};let s=Ef(t);return s===void 0?void 0:{waitsFor:`an operator ha\
-    s chosen server ${s}`}}function wM(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>CM(f,m.position))),o=[...r].
-    sort((f,m)=>s(f)-s(m)||TM(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
-    a.term.epoch>=(o[0]?.position.epoch??0)&&(pt(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>pt(f)&&Mr(f,e)),p=e.length>=t.own.size&&
-    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function bM(t,{own:e,suspects:n,since:r},s,o){let i=Ji(t,e,s);
-    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:ie(i)&&!ie(o)&&t.now-r>=ky}function RM({now:t,incarnation:e},n,r){return t-
-    r<ky||H(e?.record)&&n.position.epoch===0}function EM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
-    n.length>0}function AM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function MM(t,e,n,r,s){
-    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=k(a,Math.max(s,o-F)),c=pt(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&yo(d)&&d.offset>u;return l&&p&&
-    us(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!te(a,o)?Ne(a)&&!c:o-s<fM||Ki(t,i,
-    s)}function OM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=be(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return bn(s);
-    if(!M(t)||pt(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Iy(e,r,s);if(d)return d;if(PM(e,r))return{waitsFor:xM};if(r.position.epoch>0)return a||Gc(
-    t,r)?void 0:bn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${fe(s)}`:"All servers are empty. Restore a \
-    backup, or run cdkrs recover to start without data"}. ${sn}`};let c=s.filter(l=>kM(t,l));if(c.length>0)return bn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{
-    waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var xM="the data files have lost their ends, so their positions\
-     cannot be read. See the runbook 'A damaged data file'";function PM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair===
-    "shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function kM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??
-    ""):void 0;return I(o,e-F)!==void 0&&te(n.get(t.servers[s]??""),e)}function pt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Iy(t,{
-    position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.
+    position:c})=>d===o?.ordinal||s.every(({id:u,offset:l})=>c?.stream?.id===u&&c.stream.offset>=l))}function Iy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,u=[i,...[...s.values()].map(({report:P})=>P)],l=u.filter(({term:P})=>P.master!==
+    void 0),p=l.filter(P=>bt(P,a.term.lineage)),f=l.filter(({position:P})=>P?.epoch!==0||P.isUnreadable),m=f.filter(P=>!p.includes(P)).map(({ordinal:P})=>P);if(ps(t)&&
+    m.length>0&&m.length>=f.length/2)return`the volumes of ${pe([a.ordinal,...m].sort())} are from different topologies. ${sn}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
+    return;let y=P=>Yc(t,P),S=a.position.epoch>0,b=p.reduce((P,{term:ee})=>ee.epoch>P.epoch?ee:P,a.term);if(S&&d.includes(b.master??-1)&&!(r.holdsReplies&&b.isWritable))
+    return y(`the last master, server ${b.master}, is not back`);if(n)return;let A=`${pe(d)} may have newer data`,v=Math.min(x(r.servers.length),r.hasSentinel?1/0:u.
+    length),E=p.length<u.length,N=p.filter(({ordinal:P})=>!(E&&d.includes(P)));return ps(t)&&u.some(({term:P})=>P.lineage!==void 0)&&N.length<v?y(E?`a volume is new\
+    , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!Kc(t,a)?y(A):void 0}function ps({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function Yc({plan:t},e){
+    return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function Kc(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
+    n.wasMaster===!0&&n.repair!=="shortened"}var _y=2e3,wM=3e3;function ea(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=xM(e),i=OM(t,s,o);if(i)return i;let a=bM(t,e)?ky(o,[s,...r]):o,d=Math.max(n.servers.length,
+    ...fr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),u=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[l]=a;
+    if(!l)return bn(c);let p=c.filter(b=>!(ft(l)&&PM(t,e,b,l))),f={...e,ranked:a,best:l,missing:c,expected:p,lastTerm:u},m=MM(t,f);if(m)return m;let y=IM(t,f),S=ft(
+    l)?void 0:Iy(t,f,y);return S?{waitsFor:S}:y?RM(f):EM(t,f)}function bM(t,{own:e,since:n}){let r=ta(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!ie(
+    r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function RM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>Mr(o,e));return s?{choice:zc(s),isCertain:!0}:
+    FM(e,n,r)}function EM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:zc(n),isCertain:Mr(n,r)},c=AM(t,e);if(c.length>0)return{waitsFor:Yc(
+    t,`${pe(c)} may have newer data`)};if(d.isCertain&&ft(n))return d;let u=p=>!ft(n)&&Xc(t,s,p)==="loading",l=o.filter(p=>u(p)||_M(t,p,n,i.master,a));return l.length>
+    0?bn(l):NM(t,e)??d}function AM(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ps(t)||r.position.
+    epoch===0)return[];let u=({term:y})=>y.master!==void 0;if(ft(r)&&Mr(r,o.filter(u)))return[];let l=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
+    epoch;if(s.some(l))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Q(t)].filter(y=>u(y)&&y.term.epoch>
+    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===ta(t,n,y)))}function MM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,
+    d=TM(t,i,a),c=o.filter(l=>{let p=Xc(t,r,l);return l!==d&&(p==="running"||p==="stopped"&&!ft(n))});return c.length>0&&kM(t,n,a)?bn(c):i.epoch===0&&s.includes(0)&&
+    Xc(t,r,0)!==void 0?bn([0]):void 0}function ta(t,e,n){return n===e.ordinal?e:j(t,n)}function Xc(t,e,n){return ta(t,e,n)?.server}function OM(t,e,n){let r=xf(t,e)&&
+    n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...zc(r),isForced:!0},isCertain:!1};let s=Of(t);return s===void 0?void 0:{waitsFor:`an operator ha\
+    s chosen server ${s}`}}function xM(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>UM(f,m.position))),o=[...r].
+    sort((f,m)=>s(f)-s(m)||jM(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
+    a.term.epoch>=(o[0]?.position.epoch??0)&&(ft(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let u=i.filter(f=>ft(f)&&Mr(f,e)),p=e.length>=t.own.size&&
+    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...u,...p,...o])]}function PM(t,{own:e,suspects:n,since:r},s,o){let i=ta(t,e,s);
+    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:ie(i)&&!ie(o)&&t.now-r>=_y}function kM({now:t,incarnation:e},n,r){return t-
+    r<_y||H(e?.record)&&n.position.epoch===0}function IM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
+    n.length>0}function TM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function _M(t,e,n,r,s){
+    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=k(a,Math.max(s,o-F)),c=ft(n),{isSnapshot:u,estimate:l=0}=n.position,p=d!==void 0&&vo(d)&&d.offset>l;return u&&p&&
+    ps(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!te(a,o)?Ne(a)&&!c:o-s<wM||Qi(t,i,
+    s)}function NM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=be(e.map(({ordinal:u})=>u),o.servers.length);if(!a&&(o.strict||!M(t)))return bn(s);
+    if(!M(t)||ft(r)||e.every(({position:u})=>u.maxEpoch===0))return;let d=Ny(e,r,s);if(d)return d;if(LM(e,r))return{waitsFor:CM};if(r.position.epoch>0)return a||Kc(
+    t,r)?void 0:bn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${pe(s)}`:"All servers are empty. Restore a \
+    backup, or run cdkrs recover to start without data"}. ${sn}`};let c=s.filter(u=>DM(t,u));if(c.length>0)return bn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{
+    waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var CM="the data files have lost their ends, so their positions\
+     cannot be read. See the runbook 'A damaged data file'";function LM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair===
+    "shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function DM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??
+    ""):void 0;return I(o,e-F)!==void 0&&te(n.get(t.servers[s]??""),e)}function ft({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Ny(t,{
+    position:e},n){let r=({ordinal:c,term:u,position:{file:l,estimate:p=0}})=>{if(!l)return e.estimate!==void 0&&p>e.estimate;let f=u.master===c?{...l,bytes:0}:l;return!(e.
     file&&Er(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
-    o(c));if(i.length===0)return;let a=fe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${fe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
-     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function IM(t,e,n){let r=Iy(t,e,n);return r||{waitsFor:`no reachable \
-    server provably has every confirmed write. ${n.length>0?`Waiting for ${fe(n)}`:"Data has been lost on at least one server"}. ${sn}`}}function bn(t){return t.length===
-    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${fe(t)}, which may have the newest data`}}function Kc({ordinal:t,position:e}){
-    return{master:t,position:e}}function TM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return _M(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
+    o(c));if(i.length===0)return;let a=pe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${pe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
+     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function FM(t,e,n){let r=Ny(t,e,n);return r||{waitsFor:`no reachable \
+    server provably has every confirmed write. ${n.length>0?`Waiting for ${pe(n)}`:"Data has been lost on at least one server"}. ${sn}`}}function bn(t){return t.length===
+    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${pe(t)}, which may have the newest data`}}function zc({ordinal:t,position:e}){
+    return{master:t,position:e}}function jM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return $M(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
     ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.wasMaster)||s(o=>o.term.epoch>0&&!vn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||
-    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function _M(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
-    0||r.epoch===0)return NM(n,r);let[s,o]=[Py(t),Py(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function Py({
+    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function $M(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
+    0||r.epoch===0)return WM(n,r);let[s,o]=[Ty(t),Ty(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function Ty({
     position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",
-    offset:0,since:0}}function NM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
+    offset:0,since:0}}function WM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
     t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
-    return t.file&&e.file?Er(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function CM(t,e){
-    let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,uo(t.term,
-    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Ty=300,Xc=1500,_y={running:3e3,stopped:3e4,loading:6e5},Ny=200,LM=1200,Cy=300,DM=3e3,FM={servers:200,sentinels:500},jM=100;function Ly(t,e,n,r){let{member:s,
-    own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Ny?$M(t,e.election,n):e.election;return BM(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",UM(t,e,d)):e,u=Ry(t,s,d,o,a),p=r.add("detection",u)??i??WM(t,d,o);return p?jy(t,l,n,p,r.
-    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function $M(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=fo(n.ballot,[r,...Q(t)]).
-    filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function WM(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
-    isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return hn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function UM(t,{election:e,lastCrashMs:n},r){
+    return t.file&&e.file?Er(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function UM(t,e){
+    let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,fo(t.term,
+    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Cy=300,Qc=1500,Ly={running:3e3,stopped:3e4,loading:6e5},Dy=200,BM=1200,Fy=300,HM=3e3,VM={servers:200,sentinels:500},qM=100;function jy(t,e,n,r){let{member:s,
+    own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Dy?GM(t,e.election,n):e.election;return XM(t,{...e,sealedSince:f,election:y},
+    n,r)}let u=e.sealedSince!==void 0||e.election!==void 0?r.add("election",KM(t,e,d)):e,l=My(t,s,d,o,a),p=r.add("detection",l)??i??YM(t,d,o);return p?Uy(t,u,n,p,r.
+    nextNumber):h({failover:u.attempt?{...u,attempt:void 0}:u},l.why)}function GM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=ho(n.ballot,[r,...Q(t)]).
+    filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function YM(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
+    isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return hn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function KM(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
-    reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function BM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>jy(t,e,n,
-    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Fy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
-    no master`,u),again:100}),a.epoch===0){let E=GM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
-    {reason:"phase-changed",afterMs:Xc});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
-    g`,N=qM(t,n,p,e.sealedSince);return N?{...c(N),why:E}:l(E)}if(s.strict&&!Ar(o))return l("writing the promise to the volume");let f=[i,...Q(t)],m=e.election?.epoch===
-    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},b=m!==void 0&&HM(t,i,m);if(m&&a.coordinator===
-    t.agentId&&b){let E=Qi(t,{...S,promises:fo(a,f)});if("choice"in E)return YM(t,e,m,E)}let A=Qi(t,{...S,promises:Dy(t,n)});if("waitsFor"in A&&!d&&!VM(o))return l(
-    A.waitsFor);let v=m!==void 0&&!b||hn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Xc})}function HM(t,e,{votedAt:n,isRaised:r}){
-    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=DM)&&(r||!$y(t,e))}function VM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
-    function Dy(t,{member:e,own:n}){let r={...e.ballot,sizes:Wy(t,n)};return[n,...Q(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function qM(t,e,n,r){
-    let{ballot:s,choice:o}=e.member;if(t.now-r<Ny||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Dy(t,e),c=Qi(t,
-    {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||ie(l))return;let{
-    server:u}=n;return u==="loading"||u==="stopped"&&!ie(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:_y[u]}:{reason:"winner-not-ready",suspects:a,
-    afterMs:_y.running}}function GM(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?Xc:0;return n.ordinal===0||hn(t)?{reason:"first-start",isOwn:!0,
-    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Fy(t,e=!1){return e||t>=jM?FM:{}}function YM(t,e,{epoch:n,suspects:r,
-    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<LM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
+    reason:a}=e,d=Math.round(t.now-e.since),[c,u]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:u,afterMs:d})]}}function XM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>Uy(t,e,n,
+    E,r.nextNumber),u=E=>h({failover:{...e,attempt:void 0}},E),l=Wy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    no master`,l),again:100}),a.epoch===0){let E=ZM(t,e.sealedSince);return E?c(E):u("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
+    {reason:"phase-changed",afterMs:Qc});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
+    g`,N=JM(t,n,p,e.sealedSince);return N?{...c(N),why:E}:u(E)}if(s.strict&&!Ar(o))return u("writing the promise to the volume");let f=[i,...Q(t)],m=e.election?.epoch===
+    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},b=m!==void 0&&zM(t,i,m);if(m&&a.coordinator===
+    t.agentId&&b){let E=ea(t,{...S,promises:ho(a,f)});if("choice"in E)return eO(t,e,m,E)}let A=ea(t,{...S,promises:$y(t,n)});if("waitsFor"in A&&!d&&!QM(o))return u(
+    A.waitsFor);let v=m!==void 0&&!b||hn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Qc})}function zM(t,e,{votedAt:n,isRaised:r}){
+    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=HM)&&(r||!By(t,e))}function QM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
+    function $y(t,{member:e,own:n}){let r={...e.ballot,sizes:Hy(t,n)};return[n,...Q(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function JM(t,e,n,r){
+    let{ballot:s,choice:o}=e.member;if(t.now-r<Dy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=$y(t,e),c=ea(t,
+    {own:e.own,promises:d,suspects:a,since:r}),u="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!u||a.includes(u.ordinal)||!u.canServe||ie(u))return;let{
+    server:l}=n;return l==="loading"||l==="stopped"&&!ie(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Ly[l]}:{reason:"winner-not-ready",suspects:a,
+    afterMs:Ly.running}}function ZM(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?Qc:0;return n.ordinal===0||hn(t)?{reason:"first-start",isOwn:!0,
+    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Wy(t,e=!1){return e||t>=qM?VM:{}}function eO(t,e,{epoch:n,suspects:r,
+    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<BM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
     o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{
-    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function jy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
-    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(N,X)=>({...h({failover:{...e,attempt:u}},N,X),again:50}),f=QM(t,n,r,s,
-    u.since);if(f)return u={...u,votes:void 0},p(f,Fy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&$y(t,r)?KM(t):void 0,S=Math.max(c+1,
-    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let N=zM(t,u,S,o);if(u=N.memory,u.votes?.outcome!=="won"||s.isHeld)return{
-    ...N,memory:{failover:{...e,attempt:u}}}}let b=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return XM(t,e,u,b);if(s.isHeld)return p("waiting for a r\
-    eplica to catch up");let A={epoch:b,coordinator:t.agentId,isWritable:M(t),sizes:Wy(t,r),suspects:s.suspects},v={epoch:b,reason:a,preferred:d,suspects:s.suspects,
-    openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},E=[g("election-started",{epoch:b,reason:a})];return{...h({failover:{
-    ...e,attempt:void 0,election:v},ballot:A},"a ballot is open"),log:E}}function $y(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
+    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function Uy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
+    epoch,l=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(N,X)=>({...h({failover:{...e,attempt:l}},N,X),again:50}),f=sO(t,n,r,s,
+    l.since);if(f)return l={...l,votes:void 0},p(f,Wy(i-l.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&By(t,r)?tO(t):void 0,S=Math.max(c+1,
+    y??0);if(l.votes||(l={...l,isRaised:y!==void 0}),M(t)&&c>=1&&l.votes?.outcome!=="won"){let N=rO(t,l,S,o);if(l=N.memory,l.votes?.outcome!=="won"||s.isHeld)return{
+    ...N,memory:{failover:{...e,attempt:l}}}}let b=l.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return nO(t,e,l,b);if(s.isHeld)return p("waiting for a r\
+    eplica to catch up");let A={epoch:b,coordinator:t.agentId,isWritable:M(t),sizes:Hy(t,r),suspects:s.suspects},v={epoch:b,reason:a,preferred:d,suspects:s.suspects,
+    openedAt:i,oldMaster:n.record.term.master,since:l.since,votedAt:l.votedAt,isRaised:l.isRaised},E=[g("election-started",{epoch:b,reason:a})];return{...h({failover:{
+    ...e,attempt:void 0,election:v},ballot:A},"a ballot is open"),log:E}}function By(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
     e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return hn(t)||n.persistent&&o&&s>0&&s<x(n.servers.length)}
-    function KM({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function XM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Cy};
+    function tO({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function nO({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Fy};
     return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function zM(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=gy(t,
-    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+Cy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
-    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function QM(t,{
-    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=T(t).filter(({server:b})=>b!=="recovering");if(i-s<c+JM(n,l,r))return"an elect\
-    ion is about to start";if(hn(t))return;let u=[n,...l].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!u.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
-    report-wrong-master";if(f&&!be(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${fe(p)}`;if(f)return;let m=n.ballot.coordinator===
-    ""&&a===o.ordinal;if(ZM(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
-    o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(te(A,i))return!be(u,o.servers.length);let v=k(A,s);return v?
-    v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${fe(S)} has no agent`:void 0}function JM(t,e,{reason:n,isOwn:r}){
-    if(ie(t)&&n!=="switchover")return Ty*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
-    t.term.master&&!o?s:a<t.ordinal;return r?0:Ty*e.filter(a=>i(a)&&!ie(a)).length}function ZM(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
-    !s?!1:te(s,t.now)?Ki(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Wy(t,e){let n=[e,...T(t)].filter(({server:o})=>o!=="rec\
-    overing"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var eO=3e4,tO=5e3;function zc(t,e){let{plan:n}=t,r=T(t).filter(ie).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
-    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!nO(t))return{reason:"TooFewSentinels",message:"Too few Senti\
-    nels outside the master's pod reply."};let s=x(n.servers.length);return!n.strict||rO(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
-    f ${s} replicas with working disks, connected to each other on port ${zo}.`}}function nO({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>I(e.get(o),n-me)),
-    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=x(t.sentinels.length)}function rO(t){let e=T(t).filter(r=>r.server!=="recoveri\
-    ng"&&!ie(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Uy(t,{replicas:e}){
-    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?fe(n.map(({ordinal:r})=>r).sort()):void 0}function By(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(R(t)?.role!=="master")return sO;if(r-s<tO)return h(e,"checked recently");let i=zc(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
-    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=eO,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
-    {checkedAt:r,since:o,isLogged:c},d),log:l}}var sO=h({},"not master");var oO=2e3,iO={own:0,servers:0};function Rn({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<oO?ft({},r):U(n,r)}function ft(t,e){return{memory:t,orders:[],needs:iO,why:e,again:20}}function U({
+    reason:r})]}}function rO(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=wy(t,
+    a,r),{epoch:u,outcome:l}=c.memory;if(l==="failed"){let m=s+Fy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:u,since:m},problem:c.why},again:50}}let p=l===
+    "outvoted"?{epoch:u,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function sO(t,{
+    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,u=T(t).filter(({server:b})=>b!=="recovering");if(i-s<c+oO(n,u,r))return"an elect\
+    ion is about to start";if(hn(t))return;let l=[n,...u].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!l.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
+    report-wrong-master";if(f&&!be(l,o.servers.length))return`an election needs a majority of the agents. Waiting for ${pe(p)}`;if(f)return;let m=n.ballot.coordinator===
+    ""&&a===o.ordinal;if(iO(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
+    o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(te(A,i))return!be(l,o.servers.length);let v=k(A,s);return v?
+    v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${pe(S)} has no agent`:void 0}function oO(t,e,{reason:n,isOwn:r}){
+    if(ie(t)&&n!=="switchover")return Cy*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
+    t.term.master&&!o?s:a<t.ordinal;return r?0:Cy*e.filter(a=>i(a)&&!ie(a)).length}function iO(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
+    !s?!1:te(s,t.now)?Qi(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Hy(t,e){let n=[e,...T(t)].filter(({server:o})=>o!=="rec\
+    overing"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var aO=3e4,dO=5e3;function Jc(t,e){let{plan:n}=t,r=T(t).filter(ie).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
+    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!cO(t))return{reason:"TooFewSentinels",message:"Too few Senti\
+    nels outside the master's pod reply."};let s=x(n.servers.length);return!n.strict||lO(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
+    f ${s} replicas with working disks, connected to each other on port ${Zo}.`}}function cO({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>I(e.get(o),n-fe)),
+    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=x(t.sentinels.length)}function lO(t){let e=T(t).filter(r=>r.server!=="recoveri\
+    ng"&&!ie(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Vy(t,{replicas:e}){
+    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?pe(n.map(({ordinal:r})=>r).sort()):void 0}function qy(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
+    since:o=r}=e;if(R(t)?.role!=="master")return uO;if(r-s<dO)return h(e,"checked recently");let i=Jc(t,n);if(!i){let l=e.isLogged?[g("failover-possible")]:[];return{
+    ...h({checkedAt:r},"a failover is possible"),log:l}}let{reason:a,message:d}=i,c=r-o>=aO,u=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
+    {checkedAt:r,since:o,isLogged:c},d),log:u}}var uO=h({},"not master");var pO=2e3,fO={own:0,servers:0};function Rn({observed:t,nextNumber:e},n){let r=e();return{...mt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<pO?mt({},r):U(n,r)}function mt(t,e){return{memory:t,orders:[],needs:fO,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}var ve={agents:2e3};function En({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Gt({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function ps({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Yt({phase:t}){
-    return t==="promoting"||t==="active"}function Jc({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
-    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Zc(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Jc(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function Zi(t,e=Number.
-    NEGATIVE_INFINITY){return ps(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Yt(r.record)})}function Hy(t){let{record:e,isSaving:n}=t.
-    incarnation;return n?h(void 0,"writing the topology's phase to the volume",ve):e?.phase==="receiving"?cO(t,e):aO(t)?B({phase:"active"},"volume-in-use"):e?dO(t,e):
-    !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ve)}function el({incarnation:t}){let e=[t.record,
-    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Yt(n))}function aO({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function dO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
-    "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!el(t))return h(void 0,"no data is expected",ve);let i=Zi(t);if(i.length>0)
-    return Qc(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return Vy(
-    t,e)??Qc("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
-    r.unusedId},"proposed");let a=ps(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Qc(`the agents at ${a.join(" ")} have not accepted the ID o\
-    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=lt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function cO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Yt),o=s.length===ps(n).length&&n.servers.
-    some((d,c)=>qy(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(Zc(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[En(t)??-1]??"")?.record;return a?.phase===
-    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:Vy(t,e)??h(void 0,"receivi\
-    ng",ve)}function Vy(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||Zi(t).length>0||e.phase!=="new"&&n.phase!=="ne\
-    w"&&!qy(t,0))return;let[r,s]=[n.load??e.load,lt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function qy(t,e){
-    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Q(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function Gy(t){let{incarnation:e}=t,
-    n=Q(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!tl(t)||e.isSaving||!r?.id||!s?.
+    role==="replica"&&!t.servers.includes(e.master)}function fs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Yt({phase:t}){
+    return t==="promoting"||t==="active"}function el({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
+    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function tl(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||el(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function na(t,e=Number.
+    NEGATIVE_INFINITY){return fs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Yt(r.record)})}function Gy(t){let{record:e,isSaving:n}=t.
+    incarnation;return n?h(void 0,"writing the topology's phase to the volume",ve):e?.phase==="receiving"?yO(t,e):mO(t)?B({phase:"active"},"volume-in-use"):e?hO(t,e):
+    !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ve)}function nl({incarnation:t}){let e=[t.record,
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Yt(n))}function mO({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function hO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.record),o=s.find(({phase:l})=>l===
+    "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!nl(t))return h(void 0,"no data is expected",ve);let i=na(t);if(i.length>0)
+    return Zc(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return Yy(
+    t,e)??Zc("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:l})=>l!==void 0)?.id??
+    r.unusedId},"proposed");let a=fs(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return Zc(`the agents at ${a.join(" ")} have not accepted the ID o\
+    f the new data set`);let d=s.map(({load:l})=>l),c=d.find(l=>l?.state==="complete")??d.find(l=>l!==void 0),u=ut(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
+    writer:u},"all-members-agree")}function yO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Yt),o=s.length===fs(n).length&&n.servers.
+    some((d,c)=>Ky(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(tl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[En(t)??-1]??"")?.record;return a?.phase===
+    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:Yy(t,e)??h(void 0,"receivi\
+    ng",ve)}function Yy(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||na(t).length>0||e.phase!=="new"&&n.phase!=="ne\
+    w"&&!Ky(t,0))return;let[r,s]=[n.load??e.load,ut([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function Ky(t,e){
+    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Q(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function Xy(t){let{incarnation:e}=t,
+    n=Q(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!rl(t)||e.isSaving||!r?.id||!s?.
     id||r.id===s.id||H(r)||H(s))return o;if(s.phase==="active")return r.phase==="active"?o:B(s,"joining-the-master");let i=s.phase==="receiving"?s.writer:void 0;return B(
-    {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function tl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
-    void 0}function Qc(t){return h(void 0,t,ve)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:ve,why:e,log:[g("incarnation",{
-    phase:t.phase,id:t.id,reason:e})]}}function Yy(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
+    {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function rl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
+    void 0}function Zc(t){return h(void 0,t,ve)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:ve,why:e,log:[g("incarnation",{
+    phase:t.phase,id:t.id,reason:e})]}}function zy(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
      setting.");if(H(r))return U(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return U(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=T(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!be([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Je(
-    t,e,"A restore needs a majority of the servers.");let c=k(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let l=c?.loading?
-    void 0:c?.keys,u=ea(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...B(Qy(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Ky(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?ve:void 0);if(!e||n)return s;let i=rl(t).filter(c=>H(c)&&c.id!==e.id).find(c=>lO(t,c)||Jy(t,c));if(i)return B(Qy(e,i),"restore-joined");let a=H(e)?
-    e.load?.replaces:void 0,d=a&&uO(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Xy(t){let{record:e,peers:n}=t.
+    t,e,"A restore needs a majority of the servers.");let c=k(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let u=c?.loading?
+    void 0:c?.keys,l=ra(e.keys,u);if(l)return U(e,l);let p={id:e.id,epoch:a.term.epoch,keys:u,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
+    ...B(eg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Qy(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?ve:void 0);if(!e||n)return s;let i=ol(t).filter(c=>H(c)&&c.id!==e.id).find(c=>gO(t,c)||tg(t,c));if(i)return B(eg(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&SO(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Jy(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function zy({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
-    missed:r}}}function nl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function Qy(t,{id:e,load:n}){
-    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function rl({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function lO(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[En(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Jy(t,{id:e,phase:n}){return rl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function uO(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return rl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Jy(t,d));let o=r?.term;if(o?.master===
+    peers:r}}}function Zy({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    missed:r}}}function sl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function eg(t,{id:e,load:n}){
+    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function ol({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
+    record??[])}function gO(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[En(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function tg(t,{id:e,phase:n}){return ol(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function SO(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return ol(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>tg(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function Zy(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
-    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=k(C(n),o);if(!l||l.loading)return Je(t,e,"The head is not running, \
-    or is loading its data.");let u=ea(e.keys,sl(r)||l.keys);return u||i===void 0?U(e,u):Rn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
-    if(a===void 0)return ft(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function ng(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let u=k(C(n),o);if(!u||u.loading)return Je(t,e,"The head is not running, \
+    or is loading its data.");let l=ra(e.keys,il(r)||u.keys);return l||i===void 0?U(e,l):Rn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    if(a===void 0)return mt(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function ea(t,e){return To({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function sl(t){return H(t)?t.load?.replaces?.keys:0}var pO=2e3;function ol({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function tg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    function ra(t,e){return Co({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function il(t){return H(t)?t.load?.replaces?.keys:0}var vO=2e3;function al({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function sg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=v=>({...h(void 0,v,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let v=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
-    tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),l=kp(n.ordinal,n.servers.length,
-    c),u=d?0:ol(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=L(t,r-F);if(v.answered<x(n.sentinels.length))return a(kn(t,v.answered));c.some(({isLeading:E})=>E)||
-    (u=Math.max(u,v.epoch))}let f=r-s.since<pO&&!c.some(({isLeading:v})=>v),y=u===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
-    "start";if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
-     ${fe(l)}. ${sn}`);let S=Ip(c,u),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
-    he volume"),orders:b,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function ng(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
-    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
-    if(n.strict||!M(t))return eg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=Vi(t)||
-    p===void 0)return I(t.sentinels.get(n.nearest),a)?eg:hO;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=x(n.sentinels.length)&&k(t.servers.
-    get(m),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=u.votes>=x(n.sentinels.length)&&mO(t,m);if(!S&&(d||!b)&&!A)
+    tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),u=Tp(n.ordinal,n.servers.length,
+    c),l=d?0:al(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=L(t,r-F);if(v.answered<x(n.sentinels.length))return a(kn(t,v.answered));c.some(({isLeading:E})=>E)||
+    (l=Math.max(l,v.epoch))}let f=r-s.since<vO&&!c.some(({isLeading:v})=>v),y=l===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
+    "start";if(u.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
+     ${pe(u)}. ${sn}`);let S=_p(c,l),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
+    he volume"),orders:b,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function og(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
+    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,u=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
+    if(n.strict||!M(t))return rg;if(s.state==="absent")return h(void 0,"the volume has not been read");let l=L(t,a),p=Or(t,l.master);if(!u(l.epoch)||l.epoch>=Yi(t)||
+    p===void 0)return I(t.sentinels.get(n.nearest),a)?rg:RO;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=l,S=l.votes>=x(n.sentinels.length)&&k(t.servers.
+    get(m),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=l.votes>=x(n.sentinels.length)&&bO(t,m);if(!S&&(d||!b)&&!A)
     return h(void 0,`the Sentinels report ${m} as master`,f);let[v,E]=[R(t),s.run];if(s.state==="running"&&!v)return h(void 0,"querying the local server",f);let N=v?.
-    master===m&&v.linkUp,X=v&&E!==void 0&&!N?{run:E,replicationId:po(v),position:tn(o,n.ordinal,{run:E,info:v})??Xe(o,n.ordinal,ze(t))}:void 0,P=p===n.ordinal&&X?fO(
+    master===m&&v.linkUp,X=v&&E!==void 0&&!N?{run:E,replicationId:mo(v),position:tn(o,n.ordinal,{run:E,info:v})??Xe(o,n.ordinal,ze(t))}:void 0,P=p===n.ordinal&&X?wO(
     o,X.position,v):void 0,{lineage:ee,forcedIn:xn}=o.term,ur={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:ee,forcedIn:xn,ancestry:P};return h({...o,promised:{
-    ...qe,epoch:y},term:ur,joinedWith:X},`adopting the master ${m}`)}function rg(t,e){let{term:n}=e,r=ze(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
-    epoch&&r<Vi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function fO({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
-    e.stream.offset};return co({term:t,position:{...e,stream:r}})}function mO(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!te(s.get(
-    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var eg=h(void 0,"the Sentinels report no newer master"),hO=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var yO=100,gO=500,SO=1e3;function sg(t,e,n,r,s){let{now:o,plan:i}=t,a=wO(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
-    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Pe(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    dl(t,d,a.role);if(l&&il(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&bO(t,d,n)){let m=a.changedAt??o;if(il(n,a.role)&&o-m<i.
-    failoverTimeout||!RO(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=vO(t,n,r);if(u)return h(a,u);
+    ...qe,epoch:y},term:ur,joinedWith:X},`adopting the master ${m}`)}function ig(t,e){let{term:n}=e,r=ze(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
+    epoch&&r<Yi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function wO({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
+    e.stream.offset};return uo({term:t,position:{...e,stream:r}})}function bO(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!te(s.get(
+    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var rg=h(void 0,"the Sentinels report no newer master"),RO=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var EO=100,AO=500,MO=1e3;function ag(t,e,n,r,s){let{now:o,plan:i}=t,a=xO(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Pe(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let u=a.role!==void 0&&
+    ll(t,d,a.role);if(u&&dl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!u&&PO(t,d,n)){let m=a.changedAt??o;if(dl(n,a.role)&&o-m<i.
+    failoverTimeout||!kO(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let l=OO(t,n,r);if(l)return h(a,l);
     let p=n.kind==="follower"?D(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function vO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return j(t,e.master)?.isPreparing?"waiting for the master's promotion":D(t,e.master)===void 0?"the master's address is unknown":void 0}function wO({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>gO;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function OO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return j(t,e.master)?.isPreparing?"waiting for the master's promotion":D(t,e.master)===void 0?"the master's address is unknown":void 0}function xO({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>AO;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+yO}}function bO(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!Qt(e,s)&&!dl(t,e,n)}function RO(t,e,n){let r=Math.max(n,t.now-SO),s=L(t,
-    r);return s.answered>=x(t.plan.sentinels.length)&&s.epoch<=e&&!Cs(t,r)}function al(t,e){return t.pending===void 0&&il(e,t.role)}function og(t,e,n){let r=R(t);if(!(!r||
-    r.loading||!al(e,n)))return Pe(t)>=(e.since??1/0)&&dl(t,r,n)?r:void 0}function dl(t,e,n){return n.kind==="follower"?e.master===D(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Qt(e,t.plan.me)}function il(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    pending:void 0,since:t+EO}}function PO(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!Qt(e,s)&&!ll(t,e,n)}function kO(t,e,n){let r=Math.max(n,t.now-MO),s=L(t,
+    r);return s.answered>=x(t.plan.sentinels.length)&&s.epoch<=e&&!Ls(t,r)}function cl(t,e){return t.pending===void 0&&dl(e,t.role)}function dg(t,e,n){let r=R(t);if(!(!r||
+    r.loading||!cl(e,n)))return Pe(t)>=(e.since??1/0)&&ll(t,r,n)?r:void 0}function ll(t,e,n){return n.kind==="follower"?e.master===D(t,n.master):n.kind==="leader"?n.
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Qt(e,t.plan.me)}function dl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===e.isHeld&&
-    t.skipsRejected===e.skipsRejected}var EO=100;function ig(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Q(t);if(o.length<r.size&&AO(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
-    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=kd(i,a),c=u=>u.choice&&yr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
-    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function AO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
-    master===n.ordinal&&e.joinedWith?.run===s.run)return Td(e,o,"leading");let i=!ze(t)&&(s.state==="waiting"||R(t)?.keys===0);return Td(e,o,i?"empty":void 0)}function ag(t,e,n,r,s){
-    if(!n)return OO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=xO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",PO(t,n,e.replaced)):void 0,
-    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",sg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?IO(t,n,p,u,r):void 0,m=f?.
-    stream&&s.add("scan",TO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,ze(t)).file});let y=s.add("adoption",ng(t,n)),S=t.isSavingRecord?void 0:
-    y??_O(t,n,u,f);S&&s.add("record",NO(t,a,S));let b=DO(t),A=b!=="down"&&b!=="unresponsive",v=u.kind==="leader"&&b!=="down"&&al(p,u),E=i!==void 0&&nn(n)&&(!f||io(f,
-    i.position)),N={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:FO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
-    position:Ar(n)&&MO(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:xn})=>xn),replication:r.replication,isLeading:v,isPreparing:E?
-    A:u.kind==="leader"&&b!=="down"&&!v,...CO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
-    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:dg(N,e.report)}}function MO(t,e){return!e.isWritable&&t.incarnation?.isSaving?
-    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function OO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",tg(t,n.nextNumber));
-    let r=t.epochRecord?0:ol(t),s=e.report?.ballot===qe&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
-    vering",canServe:!1,ballot:qe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:ou,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:qe,
-    role:{},report:dg(o,e.report)}}function xO(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=Mp(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Im(
+    t.skipsRejected===e.skipsRejected}var IO=100;function cg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Q(t);if(o.length<r.size&&TO(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:l})=>l.coordinator!==""),d=_d(i,a),c=l=>l.choice&&yr(l.ballot,d),u=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
+    ordinal,size:n.servers.length,record:s,ballot:d,choice:u,peers:o}}function TO(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
+    master===n.ordinal&&e.joinedWith?.run===s.run)return Cd(e,o,"leading");let i=!ze(t)&&(s.state==="waiting"||R(t)?.keys===0);return Cd(e,o,i?"empty":void 0)}function lg(t,e,n,r,s){
+    if(!n)return NO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=CO(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",u=c?s.add("demotion",LO(t,n,e.replaced)):void 0,
+    l=d.kind==="sealed"&&u?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",ag(t,e.role,l,r.pausedAt,s.nextNumber)),f=l.kind==="sealed"?FO(t,n,p,l,r):void 0,m=f?.
+    stream&&s.add("scan",jO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,ze(t)).file});let y=s.add("adoption",og(t,n)),S=t.isSavingRecord?void 0:
+    y??$O(t,n,l,f);S&&s.add("record",WO(t,a,S));let b=HO(t),A=b!=="down"&&b!=="unresponsive",v=l.kind==="leader"&&b!=="down"&&cl(p,l),E=i!==void 0&&nn(n)&&(!f||co(f,
+    i.position)),N={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:VO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
+    position:Ar(n)&&_O(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:xn})=>xn),replication:r.replication,isLeading:v,isPreparing:E?
+    A:l.kind==="leader"&&b!=="down"&&!v,...UO(t,a,l.kind==="follower"&&!r.isExiting)},{replaced:X}=u??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
+    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:ug(N,e.report)}}function _O(t,e){return!e.isWritable&&t.incarnation?.isSaving?
+    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function NO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",sg(t,n.nextNumber));
+    let r=t.epochRecord?0:al(t),s=e.report?.ballot===qe&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
+    vering",canServe:!1,ballot:qe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:au,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:qe,
+    role:{},report:ug(o,e.report)}}function CO(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=xp(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Nm(
     t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||Qt(o,t.plan.me)&&o.replicationId===
-    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function PO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return h({staysMaster:!1},
-    "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||kO(t,e)))return h({staysMaster:!1},
-    "demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:l}=L(t,d.at),
-    u=c>=o.epoch&&l>=x(s.sentinels.length),p=r-d.at;if(!u&&p<EO&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
-    g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function kO(t,{ballot:e}){
-    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=x(r.sentinels.length)}function IO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
-    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(rg(t,i),a,ze(t));if(d==="waiting")return nl(t,l);let u=og(t,n,r);if(!(!u||c===void 0||o||Qe(t)&&!s))return nl(
-    t,tn(i,a,{run:c,info:u})??l)}function TO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
+    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function LO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return h({staysMaster:!1},
+    "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||DO(t,e)))return h({staysMaster:!1},
+    "demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:u}=L(t,d.at),
+    l=c>=o.epoch&&u>=x(s.sentinels.length),p=r-d.at;if(!l&&p<IO&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
+    g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function DO(t,{ballot:e}){
+    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=x(r.sentinels.length)}function FO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
+    record:i,ordinal:a}=e,{state:d,run:c}=t.server,u=Xe(ig(t,i),a,ze(t));if(d==="waiting")return sl(t,u);let l=dg(t,n,r);if(!(!l||c===void 0||o||Qe(t)&&!s))return sl(
+    t,tn(i,a,{run:c,info:l})??u)}function jO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
     ing the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();
-    return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function _O(t,e,n,r){if(n.kind!=="sealed")return Pp(e);let{plan:s,server:o}=t,
-    i=R(t),a=Ap(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Qe(t)?Id(e,d):Op(e,d,s.strict&&s.syncsWrites)??Id(e,d)}function NO(t,e,n){
+    return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function $O(t,e,n,r){if(n.kind!=="sealed")return Ip(e);let{plan:s,server:o}=t,
+    i=R(t),a=Op(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Qe(t)?Nd(e,d):Pp(e,d,s.strict&&s.syncsWrites)??Nd(e,d)}function WO(t,e,n){
     let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.
-    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let l of[
-    "incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
-    let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,
-    {do:"save-record",record:n}],log:d}}function CO(t,e,n){let r=n&&LO(t,e);return{hasCaughtUp:r,aofId:r?go(t):void 0}}function LO(t,e){let[n,{run:r}]=[R(t),t.server];
-    return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function DO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
-    r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":iu(t)?Pe(t)<e.since?"loading":"down":t.busySince!==void 0?In(t)?"busy":"unresponsive":te(C(
-    t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function FO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
-    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function dg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
-    e[r]))return t}return e}var jO=900,$O=3e3,fs=50,WO=10,UO=200,cg={heartbeat:mo+fs};function lg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
-    etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+cg.heartbeat;
-    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",cg);if(ta(e))return h(e,"the master's node was reported as lost",ug);if(e.
-    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<$O?h(e,"the master's heartbeats have not been steady for long enough \
-    for node loss detection"):BO(t,e,a,s-o.lastAt,n)}function BO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
-    void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=UO).length;if(r>=jO&&l>=WO)return{memory:{...e,declaredLostAt:i},orders:[],needs:ug,why:"the master's node is lost",log:[g("node-lost",{master:n,
-    silentMs:Math.round(r),attempts:d.length})],again:fs};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<fs)return{...h(e,u),again:fs-
-    (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:fs}}var ug={sentinels:50,own:50};function ta({declaredLostAt:t}){return t!==void 0}var HO=5,VO=2e4,qO=6e5;function pg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<qO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!vn(n))return h(
-    {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/HO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,l=d.filter(u=>!ie(u)).map(({ordinal:u})=>u);return s-c<VO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var fg="/switchover";var ll=3e3,hg=100,GO=1e3,YO=5e3,KO=150,XO=15e3,zO=3,QO=38e3,JO=4;function yg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
-    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(b,A)=>{let v=u?.term.
-    epoch??0,E=b==="slow-disk"?n.fasterReplicas:void 0;return mg(t,d,{cause:b,request:A,candidates:E,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:b})=>b===r.id)){let b=nx(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):ul(d,{id:r.id,outcome:"refused",reason:b})}if(c)return mg(
-    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):ZO(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
-    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&Yi(t,u.term.epoch)?d.downSince??i:void 0,S=tx(t,u,y);return S?f(S):h(y===
-    d.downSince?d:{...d,downSince:y},"no switchover")}function ZO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
-    ning")&&s<ll?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-QO&&ex(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:wg(t,h(e,
-    "not master"),n)}function ex(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
-    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function tx(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let u of[
+    "incomplete","outdated"])a.push({do:"set-fact",fact:u,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
+    let{unusedId:u,record:l}=s;a.push({do:"save-incarnation",record:{phase:"active",id:u,writer:l?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,
+    {do:"save-record",record:n}],log:d}}function UO(t,e,n){let r=n&&BO(t,e);return{hasCaughtUp:r,aofId:r?wo(t):void 0}}function BO(t,e){let[n,{run:r}]=[R(t),t.server];
+    return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function HO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
+    r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":du(t)?Pe(t)<e.since?"loading":"down":t.busySince!==void 0?In(t)?"busy":"unresponsive":te(C(
+    t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function VO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
+    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function ug(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
+    e[r]))return t}return e}var qO=900,GO=3e3,ms=50,YO=10,KO=200,pg={heartbeat:yo+ms};function fg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+pg.heartbeat;
+    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",pg);if(sa(e))return h(e,"the master's node was reported as lost",mg);if(e.
+    probeResult)return h(e,e.probeResult);let u=Math.max(o.steadySince,d??s);return o.lastAt-u<GO?h(e,"the master's heartbeats have not been steady for long enough \
+    for node loss detection"):XO(t,e,a,s-o.lastAt,n)}function XO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
+    void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let u=d.
+    filter(({at:y})=>i-y>=KO).length;if(r>=qO&&u>=YO)return{memory:{...e,declaredLostAt:i},orders:[],needs:mg,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    silentMs:Math.round(r),attempts:d.length})],again:ms};let l="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<ms)return{...h(e,l),again:ms-
+    (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:l,
+    again:ms}}var mg={sentinels:50,own:50};function sa({declaredLostAt:t}){return t!==void 0}var zO=5,QO=2e4,JO=6e5;function hg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<JO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!vn(n))return h(
+    {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:l})=>l))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
+    disk?.latencyMs??0)/zO,d=i.filter(l=>l.hasCaughtUp&&l.canServe&&l.disk&&l.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,u=d.filter(l=>!ie(l)).map(({ordinal:l})=>l);return s-c<QO||u.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:u.sort((l,p)=>l-
+    p),askedAt:s},"moving to a faster disk")}var yg="/switchover";var pl=3e3,Sg=100,ZO=1e3,ex=5e3,tx=150,nx=15e3,rx=3,sx=38e3,ox=4;function vg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:u}=d,{own:l}=n,p=l?.isLeading===!0&&l.term.isWritable&&M(t),f=(b,A)=>{let v=l?.term.
+    epoch??0,E=b==="slow-disk"?n.fasterReplicas:void 0;return gg(t,d,{cause:b,request:A,candidates:E,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
+    c?.request?.id&&!u?.some(({id:b})=>b===r.id)){let b=cx(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):fl(d,{id:r.id,outcome:"refused",reason:b})}if(c)return gg(
+    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):ix(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
+    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=l.server==="running"&&zi(t,l.term.epoch)?d.downSince??i:void 0,S=dx(t,l,y);return S?f(S):h(y===
+    d.downSince?d:{...d,downSince:y},"no switchover")}function ix(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
+    ning")&&s<pl?yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-sx&&ax(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Eg(t,h(e,
+    "not master"),n)}function ax(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:u})=>c&&u),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function dx(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&T(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=I(a,s-F);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function gg({current:t},e){if(!(!t||t.phase==="preflight"||e.
-    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ms({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function nx({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function wg({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function hs({current:t,stopping:e}){return t?.pausedAt!==
+    void 0||e!==void 0}function cx({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function mg(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return ox(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
-    server has exited");let l=T(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?rx(t,c,i):n.phase==="ca\
-    tch-up"?sx(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<ll?ht(c,"starting the electio\
-    n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function rx(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
-    i<ll?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),l=C(t),u=k(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
-    answered<x(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return mt(t,e,"a failover or another\
-     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=hg),f=Sg(t,o).map(y=>vg(
-    t,y,u,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
-    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function Sg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
-    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(ie(d)||vn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function vg(t,e,n,r,s=o=>o.
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function gg(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return px(t,c,r);if(!r?.isLeading)return ht(t,c,"the \
+    server has exited");let u=T(t);return u.length>0&&u.every(({isStopping:l})=>l)?ht(t,c,"all replicas are stopping"):n.phase==="preflight"?lx(t,c,i):n.phase==="ca\
+    tch-up"?ux(t,c,o):n.phase==="votes"&&s?yt({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<pl?yt(c,"starting the electio\
+    n",{}):ht(t,c,"too few Sentinels or agents are reachable for an election")}function lx(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
+    i<pl?yt(e,y,{own:20,servers:20,sentinels:20}):ht(t,e,y),u=C(t),l=k(u,i);if(!u||!l)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
+    answered<x(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return ht(t,e,"a failover or another\
+     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&u.infoAt-S.caughtUpAt<=Sg),f=bg(t,o).map(y=>Rg(
+    t,y,l,i,()=>p(y)));return f.includes(void 0)?{...yt({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
+    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function bg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
+    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(ie(d)||vn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Rg(t,e,n,r,s=o=>o.
     offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=k(i,r);if(!a||Ne(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
     s loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=j(t,e);if(!d)return`the agent of ${o} does\
-     not reply`;let c=T(t).some(l=>l.hasCaughtUp&&l.canServe&&!ie(l));return d.disk?.hasFailed||ie(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
-    `${o} is more than ${hg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function sx(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:k(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Sg(t,s),c=d.find(p=>vg(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
-    j(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=KO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
-    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?YO:GO;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
-    lica did not catch up within ${a/1e3} s`)}function ox(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
-    1;if(b>=zO)return mt(t,e,"this server was elected again");let{cause:A,request:v,candidates:E}=i;return ht({...e,current:{cause:A,request:v,candidates:E,phase:"p\
-    reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=D(t,d),l=L(t,i.since),u=l.epoch>i.epoch&&l.votes>=x(o.sentinels.length),p=i.pausedMs??(u?Math.round(
-    s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?mt(t,e,"the server has exited"):r-i.
-    since>=XO?mt(t,e,"the election did not finish in time"):ht({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
-    (i.phase!=="election"||d!==(f.to??d)))return mt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?ul(
-    y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):ht(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function mt(t,{current:e,
-    ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return ul(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,
-    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return wg(t,{...h(n,r),log:i})}function wg(t,e,n){
-    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Wf(t,n)}]}}function ul(t,e){let n=[e,...t.results??[]].slice(
-    0,JO),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function ht(t,e,n){return{...h(
-    t,e,n),again:20}}var hs=250,ix=250,ax=500,dx=700,cx=5e3;function bg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
-    s topology");let a=R(t);if(!a)return h(na(e),"no server");if(a.role!=="master")return i.fenced?Eg(e,"no longer master"):h(na(e),"not master");if(!n)return h(i.fenced?
-    Mg(e):na(e),"a switchover is in progress");if(i.fenced)return px(t,e,a);let d=lx(t,a);if(d.replicas>=r.minReplicas)return h(na(e),"enough replicas confirm write\
-    s",pl);let{sentinelsRepliedAt:c}=o,l=pl,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<hs)return{memory:e,orders:[],
-    needs:l,why:u,again:hs-(s-c)};let p=o.unconfirmedSince??s,f=hx(t,p);return f>=x(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
-    why:u,again:hs}:s-p<ix||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:hs},why:"too few replicas confir\
-    m writes; querying the Sentinels",again:50}:{...Rg({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
-    replicas-and-sentinel-majority-unreachable"})]}}function Rg(t){return{...h(t,"isolated: writes are paused",ux),again:200}}function lx(t,e){let{confirmed:n,now:r,
-    confirmPendingSince:s=r}=t;if(r-s>=ax)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=yt).length;return{
-    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var pl={confirmed:hs,own:1e3},ux={own:200,sentinels:200};function px(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
-    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-yt>=o).length,d=Math.max(o+1,s-yt),c=L(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
-    e.fence.replicasConnectedSince??s:void 0,p=fx(t,d)>=x(r.sentinels.length),f=u!==void 0&&s-u>=cx&&!mx(t,d);return l&&p||f?Eg(e,"no longer isolated"):Rg({fence:{fencedAt:o,
-    replicasConnectedSince:u},saved:e.saved})}function Eg(t,e){return{...h(Mg(t),e,pl),log:[g("fence-lifted")]}}function fx(t,e){let n=Math.max(dx,t.plan.downAfter/
-    2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!Ag(o)&&o.heardMs<=n||!o&&Ne(s)&&s.askedAt>=e)&&r++}return r}function mx(t,e){return[...t.sentinels.
-    values()].some(n=>{let r=I(n,e);return r!==void 0&&Ag(r)})}function Ag({subjectivelyDown:t,objectivelyDown:e}){return t||e}function hx(t,e){let n=0;for(let{contact:r,
-    askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function na(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
-    function Mg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var yx=6e3,Og=1e4,gx=500;function xg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Pg,"no server");let a=fl(t,e),d=R(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=gx||!c&&a.pausedAt!==
-    void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+yx:Math.max(Og,o.grace-Og),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
-    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var Pg={mayBePaused:!1};
-    function fl({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
-    pausedAt??e}:Pg}var Sx=700;function kg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<zr)return vx(t,r===e.offset?e:{...e,offset:r});
+     not reply`;let c=T(t).some(u=>u.hasCaughtUp&&u.canServe&&!ie(u));return d.disk?.hasFailed||ie(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
+    `${o} is more than ${Sg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function ux(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:k(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=bg(t,s),c=d.find(p=>Rg(t,p,o,n)===void 0),u=d.find(p=>j(t,p)?.canServe&&
+    j(t,p)?.hasCaughtUp),l=d.find(p=>p===c||p===u);if(c!==void 0&&(c===l||i>=tx))return yt({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
+    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?ex:ZO;return i<a?yt(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):ht(t,e,`the rep\
+    lica did not catch up within ${a/1e3} s`)}function px(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
+    1;if(b>=rx)return ht(t,e,"this server was elected again");let{cause:A,request:v,candidates:E}=i;return yt({...e,current:{cause:A,request:v,candidates:E,phase:"p\
+    reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=D(t,d),u=L(t,i.since),l=u.epoch>i.epoch&&u.votes>=x(o.sentinels.length),p=i.pausedMs??(l?Math.round(
+    s-(i.pausedAt??s)):void 0);if(!l||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?ht(t,e,"the server has exited"):r-i.
+    since>=nx?ht(t,e,"the election did not finish in time"):yt({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
+    (i.phase!=="election"||d!==(f.to??d)))return ht(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?fl(
+    y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):yt(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function ht(t,{current:e,
+    ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return fl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,
+    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Eg(t,{...h(n,r),log:i})}function Eg(t,e,n){
+    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Hf(t,n)}]}}function fl(t,e){let n=[e,...t.results??[]].slice(
+    0,ox),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(
+    t,e,n),again:20}}var ys=250,fx=250,mx=500,hx=700,yx=5e3;function Ag(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
+    s topology");let a=R(t);if(!a)return h(oa(e),"no server");if(a.role!=="master")return i.fenced?Og(e,"no longer master"):h(oa(e),"not master");if(!n)return h(i.fenced?
+    Pg(e):oa(e),"a switchover is in progress");if(i.fenced)return vx(t,e,a);let d=gx(t,a);if(d.replicas>=r.minReplicas)return h(oa(e),"enough replicas confirm write\
+    s",ml);let{sentinelsRepliedAt:c}=o,u=ml,l="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<ys)return{memory:e,orders:[],
+    needs:u,why:l,again:ys-(s-c)};let p=o.unconfirmedSince??s,f=Rx(t,p);return f>=x(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:u,
+    why:l,again:ys}:s-p<fx||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:ys},why:"too few replicas confir\
+    m writes; querying the Sentinels",again:50}:{...Mg({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
+    replicas-and-sentinel-majority-unreachable"})]}}function Mg(t){return{...h(t,"isolated: writes are paused",Sx),again:200}}function gx(t,e){let{confirmed:n,now:r,
+    confirmPendingSince:s=r}=t;if(r-s>=mx)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=gt).length;return{
+    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var ml={confirmed:ys,own:1e3},Sx={own:200,sentinels:200};function vx(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
+    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-gt>=o).length,d=Math.max(o+1,s-gt),c=L(t,d),u=c.answered===0||c.master===r.me,l=u&&a>=r.minReplicas?
+    e.fence.replicasConnectedSince??s:void 0,p=wx(t,d)>=x(r.sentinels.length),f=l!==void 0&&s-l>=yx&&!bx(t,d);return u&&p||f?Og(e,"no longer isolated"):Mg({fence:{fencedAt:o,
+    replicasConnectedSince:l},saved:e.saved})}function Og(t,e){return{...h(Pg(t),e,ml),log:[g("fence-lifted")]}}function wx(t,e){let n=Math.max(hx,t.plan.downAfter/
+    2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!xg(o)&&o.heardMs<=n||!o&&Ne(s)&&s.askedAt>=e)&&r++}return r}function bx(t,e){return[...t.sentinels.
+    values()].some(n=>{let r=I(n,e);return r!==void 0&&xg(r)})}function xg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function Rx(t,e){let n=0;for(let{contact:r,
+    askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function oa(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
+    function Pg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var Ex=6e3,kg=1e4,Ax=500;function Ig(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Tg,"no server");let a=hl(t,e),d=R(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let u=`writes are paused (${n??"resuming"})`,l=s-(a.orderedAt??-1/0)>=Ax||!c&&a.pausedAt!==
+    void 0;if(!d||a.pending||!l)return{...h(a,u),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,u),orders:[{do:"\
+    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+Ex:Math.max(kg,o.grace-kg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
+    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},u),orders:S,again:100}}var Tg={mayBePaused:!1};
+    function hl({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
+    pausedAt??e}:Tg}var Mx=700;function _g(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Qr)return Ox(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
-    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function vx({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
-    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=Sx?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function Ig({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var hl=6e4,wx=500,bx=1e4,ml=50,Rx=20;function Ng(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
-     server is not listening");let a=Ex(t,n,r);if(a!==void 0)return Tg(t,e,{reason:a});if(o-(t.busySince??o)>=bx&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
-    scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-
-    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=wx?Math.max(p,u):p,m=Math.max(hl,r.isStopping?s.
-    grace:0),S=s.strict&&!s.holdsReplies&&n&&!Yn(t,r.own)?s.maxLag:m,b={orders:[],needs:{},why:"waiting for the server's reply",again:ml};if(f<S-2*ml)return{...b,memory:e};
-    let A=Mx(t,e),v={...e,runs:A};return f<S||o-A.since<ml?{...b,memory:v}:Tg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function Ex(t,e,{own:n,isUnloaded:r,
-    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":Et(t)?.isStaged?"recovering-f\
-    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&R(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&R(t)?.linkUp?"re\
-    plica-was-writable":o?"commands-skipped":e&&Ax(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:In(t)?T(t).length+1<x(i.servers.length)&&!i.holdsReplies&&
-    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Ax(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
-    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Tg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
-    illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Mx({now:t,realNow:e},{runs:n}){let r=e-
-    t;return n!==void 0&&r-n.stalledMs<Rx?n:{since:t,stalledMs:r}}var _g=8e3,Ox=20;function Cg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
-    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<Ox?i.everyMs:_g};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
-    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Ls){let l={everyMs:yl,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage i\
-    s normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
-    _g,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
-    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var yl=1e3;var xx=5e3,Px=6e4;function Lg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(nr,"no active server");if(n.isSaving)return h(
-    e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    nr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ve(t).map(i).find(Boolean),u=Ve(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<xx?h({askingSince:c},
-    "asking",ve):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:nr}}if(!s.linkUp)return h(nr,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<Px)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(nr,"querying the master",ve);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?lt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:nr}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var nr={};var kx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",Ix="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Dg(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:Q(t).some(({ballot:o})=>!o.isWritable)}function Fg(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ve);if(!e||e.phase==="new"||n)return r;let s=Tx(t,e),o=lt([e,...s]);if(!o||o===e.
-    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Yt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(Zc(t,e,d),i):
-    B(gl(e,o),i)}function Tx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=Q(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function jg(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!_x(t,a.record)),s=lt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Yt(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function _x({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function $g(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !yn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...h(e,kx),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Ve(t).some(i=>k(t.servers.get(i),s-F)))return{...h(e,Ix,{servers:200}),again:100}}function Wg(t){return t.order==="writer"||t.order==="allow-\
-    start"}function Ug(t,e){return!(e.order==="writer"&&!yn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
-    ter"?Nx(t,e):U(e)}function Nx(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(zf(s,r.writer))return U(e);if(!Qf(s,r.writer))return U(e,"The role of t\
-    he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Ho);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
-    standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:gl(r,s));let a=yn(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?Cx(t,e)??i({...ys(n,r),writer:s}):r.load?.replaces?i(gl(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function Cx(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=k(C(n),r.command?.sentAt??
-    s);if(!(i?.master===o&&!i.loading))return r.command?ft(r,"detaching from the bridge"):!i||i.loading?Je(t,e,"The head is not running, or is loading its data."):Rn(
-    t,a=>({do:"set-feeder",number:a}))}function gl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function ys({epochRecord:t},e){let n=e.writer&&Jf(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var Lx=4e3,Vg="The head has no link to the feeder (the process that imports data).";function qg(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Lx;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
-    i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
+    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function Ox({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
+    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=Mx?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
+    n,o)}function Ng({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var gl=6e4,xx=500,Px=1e4,yl=50,kx=20;function Dg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
+     server is not listening");let a=Ix(t,n,r);if(a!==void 0)return Cg(t,e,{reason:a});if(o-(t.busySince??o)>=Px&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
+    scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,l=d!==void 0&&d>c?o-
+    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",l>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=xx?Math.max(p,l):p,m=Math.max(gl,r.isStopping?s.
+    grace:0),S=s.strict&&!s.holdsReplies&&n&&!Yn(t,r.own)?s.maxLag:m,b={orders:[],needs:{},why:"waiting for the server's reply",again:yl};if(f<S-2*yl)return{...b,memory:e};
+    let A=_x(t,e),v={...e,runs:A};return f<S||o-A.since<yl?{...b,memory:v}:Cg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function Ix(t,e,{own:n,isUnloaded:r,
+    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:u}=t;return n?.server==="recovering"?"record-lost":Et(t)?.isStaged?"recovering-f\
+    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&R(t)?.master===i.me?"full-sync-failed":u&&u===d.run&&R(t)?.linkUp?"re\
+    plica-was-writable":o?"commands-skipped":e&&Tx(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:In(t)?T(t).length+1<x(i.servers.length)&&!i.holdsReplies&&
+    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Tx(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
+    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Cg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
+    illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function _x({now:t,realNow:e},{runs:n}){let r=e-
+    t;return n!==void 0&&r-n.stalledMs<kx?n:{since:t,stalledMs:r}}var Lg=8e3,Nx=20;function Fg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
+    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<Nx?i.everyMs:Lg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
+    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Ds){let u={everyMs:Sl,seenAt:n.at,normalSamples:a+1};return h(u,"CPU usage i\
+    s normal",d)}if(!i.isBusy){let u={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(u,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
+    Lg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
+    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Sl=1e3;var Cx=5e3,Lx=6e4;function jg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(nr,"no active server");if(n.isSaving)return h(
+    e,"writing the ID of the data set to the volume");let i=c=>{let u=n.peers.get(c)?.record;return H(u)?void 0:u?.id};if(s.role==="master"){if(o.id!==void 0)return h(
+    nr,"the master has an ID for its data set");let c=e.askingSince??r,u=Ve(t).map(i).find(Boolean),l=Ve(t).every(p=>n.peers.has(p));return!u&&!l&&r-c<Cx?h({askingSince:c},
+    "asking",ve):{...B({...o,id:u??n.unusedId},u?"id-from-peer":"first-id"),memory:nr}}if(!s.linkUp)return h(nr,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<Lx)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(nr,"querying the master",ve);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,u=c?.phase==="active"?ut([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:u},"id-from-master"),memory:nr}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var nr={};var Dx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",Fx="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function $g(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:Q(t).some(({ballot:o})=>!o.isWritable)}function Wg(t){
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ve);if(!e||e.phase==="new"||n)return r;let s=jx(t,e),o=ut([e,...s]);if(!o||o===e.
+    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Yt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(tl(t,e,d),i):
+    B(vl(e,o),i)}function jx(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:l})=>l?.pair??l?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:l})=>l),
+    d=s?.term.master??-1,u=Q(t).some(l=>l.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(l=>l===u||l.id===e.id||i!==void 0&&o(l)===i)}function Ug(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!$x(t,a.record)),s=ut([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Yt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function $x({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Bg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !yn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...h(e,Dx),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Ve(t).some(i=>k(t.servers.get(i),s-F)))return{...h(e,Fx,{servers:200}),again:100}}function Hg(t){return t.order==="writer"||t.order==="allow-\
+    start"}function Vg(t,e){return!(e.order==="writer"&&!yn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
+    ter"?Wx(t,e):U(e)}function Wx(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(Zf(s,r.writer))return U(e);if(!em(s,r.writer))return U(e,"The role of t\
+    he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Go);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
+    standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:vl(r,s));let a=yn(s)?n.isHead:o!=="active";return r.phase!=="re\
+    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?Ux(t,e)??i({...gs(n,r),writer:s}):r.load?.replaces?i(vl(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function Ux(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=k(C(n),r.command?.sentAt??
+    s);if(!(i?.master===o&&!i.loading))return r.command?mt(r,"detaching from the bridge"):!i||i.loading?Je(t,e,"The head is not running, or is loading its data."):Rn(
+    t,a=>({do:"set-feeder",number:a}))}function vl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function gs({epochRecord:t},e){let n=e.writer&&tm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    epoch,writer:n}}var Bx=4e3,Yg="The head has no link to the feeder (the process that imports data).";function Kg(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Bx;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    i.offset){let{epochRecord:l,sentinels:p}=t;return l?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===l.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&En(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return ft({},"becoming the head");let c=Dx(t,s,r);if(c)return U(i,c);let l=jx({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function Dx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?Fx(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:Zf)}function Fx(t,e,n){if(e.
+    riter"&&i.writer.migration))return mt({},"becoming the head");let c=Hx(t,s,r);if(c)return U(i,c);let u=qx({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&u.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):u}function Hx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?Vx(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:nm)}function Vx(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Yt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=yn(s)?s:void 0,{servers:i}=t.plan,a=Zi(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+    import would replace.`;let{writer:s}=e,o=yn(s)?s:void 0,{servers:i}=t.plan,a=na(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
-    Ho:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&ac(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${ac(s)}.`}function jx(t,e){
-    if(Wg(e))return Ug(t,e);switch(e.order){case"attach":return $x(t,e);case"record":return Wx(t,e);case"promote":return Ux(t,e);case"restore":return Yy(t,e);case"r\
-    eplace":return Zy(t,e)}}function $x(t,e){let{record:n}=t;if(yn(n.writer)&&!H(n))return Bg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    Go:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
+    ndby, and only the other site's data set.";if(n.order==="promote"&&cc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${cc(s)}.`}function qx(t,e){
+    if(Hg(e))return Vg(t,e);switch(e.order){case"attach":return Gx(t,e);case"record":return Yx(t,e);case"promote":return Kx(t,e);case"restore":return zy(t,e);case"r\
+    eplace":return ng(t,e)}}function Gx(t,e){let{record:n}=t;if(yn(n.writer)&&!H(n))return qg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return Xg(n,{source:r,state:"loading"});return Gg(t,e)??Bg(t,e)}function Gg(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
-    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ve(n).filter(u=>!o.has(u)),a=k(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
-    a.replicas.some(p=>p.address===u),c=Ve(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return Je(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Bg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    state!=="loading"||o.source!==r)return Jg(n,{source:r,state:"loading"});return Xg(t,e)??qg(t,e)}function Xg(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ve(n).filter(l=>!o.has(l)),a=k(C(n),t.receivedAt),d=l=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(p=>p.address===l),c=Ve(n).find(l=>{let p=o.get(l);return p?p.record.load?.state==="complete":!H(r)&&d(l)});if(c===void 0)return;let u=n.plan.servers.
+    indexOf(c);return Je(t,e,`The agent of server ${u} has not recorded the state of the import.`)}function qg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=k(C(n),t.receivedAt);return!d||d.loading?Je(t,e,"The head is not running, or is loading its files."):Rn(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Gt(n,k(C(n),r.command.sentAt))?
-    U(e):ft(r,"attaching")}function Wx(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Kg(r,e.load))===JSON.stringify(r))return Gg(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=k(C(n),s);if(!o||!Sl(o))return Je(t,e,Vg)}return Xg(r,e.load)}function Ux(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=k(C(n),o),u=l&&Sl(l)?Hg(n,l,e.offset,o):Vg;if(u)return Je(
-    t,e,u);let p=ea(l?.keys??0,sl(r));return p?U(e,p):Rn(t,f=>({do:"set-feeder",number:f}))}let i=k(C(n),s.command.sentAt);if(!i||Gt(n,i))return ft(s,"detaching fro\
-    m the feeder");let a=Hg(n,i,e.offset,o);if(a)return U(e,a);let d=zy(n,r.load,Yg(n,i,e.offset,o)),c=ys(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
-    eder-request"),memory:s}}function Hg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=Yg(t,e,n,
-    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function Yg(t,e,n,r){return Ve(t).filter(
-    o=>{let i=k(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!Sl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function Sl({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Kg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Xg(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Kg(t,e)}],needs:{},why:"saving",log:n}}var Bx=3e4;function zg(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Dg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Ky(c));let l=jg(Xy(c)),u=()=>r.hasOrdered("save-incarnation")?Hx(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",Gy(c)),a&&r.add("writer",Fg(u())),o?.phase==="promoting"?r.add("promotion",Gx(u(),o)):o?.phase!=="active"&&r.add("phase",Hy(
-    u()));let p=r.add("feeder-order",qg(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",Yx(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",Vx(l,e.feederLostAt))})}function Qg(t){let{incarnation:e}=t;return!e||!el({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
-    tl(t)}function Hx(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Vx(t,e=t.now){let n=R(t);if(!t.isHead||!Gt(t,n)||n?.linkUp||n?.syncing||t.
-    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Bx)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
-    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var qx=500;function Gx(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
+    U(e):mt(r,"attaching")}function Yx(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Qg(r,e.load))===JSON.stringify(r))return Xg(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=k(C(n),s);if(!o||!wl(o))return Je(t,e,Yg)}return Jg(r,e.load)}function Kx(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let u=k(C(n),o),l=u&&wl(u)?Gg(n,u,e.offset,o):Yg;if(l)return Je(
+    t,e,l);let p=ra(u?.keys??0,il(r));return p?U(e,p):Rn(t,f=>({do:"set-feeder",number:f}))}let i=k(C(n),s.command.sentAt);if(!i||Gt(n,i))return mt(s,"detaching fro\
+    m the feeder");let a=Gg(n,i,e.offset,o);if(a)return U(e,a);let d=Zy(n,r.load,zg(n,i,e.offset,o)),c=gs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
+    eder-request"),memory:s}}function Gg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=zg(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function zg(t,e,n,r){return Ve(t).filter(
+    o=>{let i=k(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!wl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function wl({
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Qg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Jg(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Qg(t,e)}],needs:{},why:"saving",log:n}}var Xx=3e4;function Zg(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=$g(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Qy(c));let u=Ug(Jy(c)),l=()=>r.hasOrdered("save-incarnation")?zx(u):u;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",Xy(c)),a&&r.add("writer",Wg(l())),o?.phase==="promoting"?r.add("promotion",Zx(l(),o)):o?.phase!=="active"&&r.add("phase",Gy(
+    l()));let p=r.add("feeder-order",Kg(l(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",e0(l(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",Qx(u,e.feederLostAt))})}function eS(t){let{incarnation:e}=t;return!e||!nl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    rl(t)}function zx(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Qx(t,e=t.now){let n=R(t);if(!t.isHead||!Gt(t,n)||n?.linkUp||n?.syncing||t.
+    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<Xx)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
+    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Jx=500;function Zx(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
     iting for a majority of the servers to record the promotion",ve);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
-    if([...n.peers.values()].some(u=>u.record.phase==="active")||Jc(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
-    c=r?.term.isWritable===!1&&r.term.epoch>i,l=lt([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promoti\
-    on-superseded")}function Yx(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=k(C(t),r-qx),o={...h(
+    if([...n.peers.values()].some(l=>l.record.phase==="active")||el(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
+    c=r?.term.isWritable===!1&&r.term.epoch>i,u=ut([...n.peers.values()].map(l=>l.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:u},"promoti\
+    on-superseded")}function e0(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=k(C(t),r-Jx),o={...h(
     void 0,"promoting",{own:20}),again:20};if(T(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
-    if(Gt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(ys(t,{...e,writer:i}),"manual-promot\
-    ion")}function vl(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Q(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Kx=3e3,Xx={own:20,servers:250},Jg={own:250,servers:250};function Zg(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
-     in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=Xi(n,r),d=a&&zx(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
-    "the replicas keep up");if(s-d>=Kx)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",Jg);let{
-    offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=l>r.maxLag||
-    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?Jg:Xx),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
-    maxLag})]}}function zx({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var Qx=100,nS=200,eS=50,Jx=1e4,Zx=2,e0=.7,tS=2500;function rS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:nS})}return s.role==="master"?t0(t,e,s,n):s0(t,e,s,r&&!t.plan.strict)}function t0(t,{
-    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=sS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
-    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
-    y=d&&Pe(t)-d.at>=1e3*e0,S=r.replicas.filter(({online:P})=>P).map(({address:P})=>P),b=T(t).flatMap(({aofId:P})=>P??[]),A=[go(t),...b,...S],v=d?.files.length!==A.
-    length||A.some(P=>!d?.files.includes(P)),E=d&&t.now-d.at>=Jx,N=!d||d.epoch!==m||v||y&&r.changes!==d.changes||E,X=d?.epoch!==m||r.offset>d.offset;N&&X&&S.length>=
-    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+Zx,files:A,at:t.now},c=
-    "master, position mark written"):l=b.some(P=>!d?.files.includes(P))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=r0(t)?eS:1e3,f=l||d?.epoch!==s&&n0(t,s)?eS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function n0(t,e){let{persistent:n,minReplicas:r}=t.
-    plan;return!n||e===void 0?!1:T(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function r0({now:t,plan:e,sentinels:n}){let r=I(n.get(e.nearest),
-    t-tS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-tS);return o!==void 0&&o.epoch<r.epoch})}function s0(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:nS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!Qt(r,t.plan.me),p=Vr(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=sS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Pe(t)-(c??-1/0)>=
-    1e3/2){let[b,A]=s?[0,"lagging"]:[Qx,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
-    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function sS({
+    if(Gt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(gs(t,{...e,writer:i}),"manual-promot\
+    ion")}function bl(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Q(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var t0=3e3,n0={own:20,servers:250},tS={own:250,servers:250};function nS(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
+     in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=Ji(n,r),d=a&&r0(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
+    "the replicas keep up");if(s-d>=t0)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",tS);let{
+    offset:c,lagMs:u}=a,l=e?.progress??[],p=l.at(-1)?.offset===c?l:[...l,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=u>r.maxLag||
+    u>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?tS:n0),log:e?[]:[g("flow-control-started",{lagMs:Math.round(u),limitMs:r.
+    maxLag})]}}function r0({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var s0=100,oS=200,rS=50,o0=1e4,i0=2,a0=.7,sS=2500;function iS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:oS})}return s.role==="master"?d0(t,e,s,n):u0(t,e,s,r&&!t.plan.strict)}function d0(t,{
+    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=aS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
+    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",u=!1;if(t.plan.persistent&&s!==void 0){let m=s,
+    y=d&&Pe(t)-d.at>=1e3*a0,S=r.replicas.filter(({online:P})=>P).map(({address:P})=>P),b=T(t).flatMap(({aofId:P})=>P??[]),A=[wo(t),...b,...S],v=d?.files.length!==A.
+    length||A.some(P=>!d?.files.includes(P)),E=d&&t.now-d.at>=o0,N=!d||d.epoch!==m||v||y&&r.changes!==d.changes||E,X=d?.epoch!==m||r.offset>d.offset;N&&X&&S.length>=
+    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+i0,files:A,at:t.now},c=
+    "master, position mark written"):u=b.some(P=>!d?.files.includes(P))}let l={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
+    p=l0(t)?rS:1e3,f=u||d?.epoch!==s&&c0(t,s)?rS:1e3;return{memory:l,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function c0(t,e){let{persistent:n,minReplicas:r}=t.
+    plan;return!n||e===void 0?!1:T(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function l0({now:t,plan:e,sentinels:n}){let r=I(n.get(e.nearest),
+    t-sS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-sS);return o!==void 0&&o.epoch<r.epoch})}function u0(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:oS,nearest:1e3},{prioritySetAt:c}=e,u=n.restart?.substitute==="snapshot"&&!Qt(r,t.plan.me),p=qr(t,n.restart)&&!u?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=aS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Pe(t)-(c??-1/0)>=
+    1e3/2){let[b,A]=s?[0,"lagging"]:[s0,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
+    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function aS({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var o0=3,wl=1200,i0=4e3,a0=6e4,d0=h({},"no sync is failing");function oS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
-    o.linkUp||n.isLeading)return d0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var p0=3,Rl=1200,f0=4e3,m0=6e4,h0=h({},"no sync is failing");function dS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    o.linkUp||n.isLeading)return h0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=wl):u&&p>o0,m=k(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
+    wasSyncing:u=!1}=d,l=u&&!o.syncing,p=(d.failures??0)+Number(l),f=a?!o.syncing&&(l||r-c>=Rl):l&&p>p0,m=k(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
     S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let b={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(b,
-    "trying to sync",r-c>=wl?{servers:1e3}:void 0)}return c0(t,{...d,failures:p})}function c0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(a0,
-    n.delayMs?2*n.delayMs:i0),a=t+i+e.ordinal*wl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var iS=50,aS=500,l0=3e3;function dS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
-    !n.isWritable||!M(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Q(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<iS)return{...h(l,"waiting for the replicas to join"),again:u+iS-i}}else{let m=(p??u)+
-    aS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function cS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return bl;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-aS)?.failoverInProgress)return{...bl,needs:{own:50}};return bl}let{since:a,number:d}=e,
+    "trying to sync",r-c>=Rl?{servers:1e3}:void 0)}return y0(t,{...d,failures:p})}function y0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(m0,
+    n.delayMs?2*n.delayMs:f0),a=t+i+e.ordinal*Rl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var cS=50,lS=500,g0=3e3;function uS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
+    !n.isWritable||!M(t))return h(e,"there is no master to announce");let u=e.epoch===d?e:{epoch:d,since:i},{since:l=i,announcedAt:p}=u;if(s&&p===void 0){let m=Q(t).
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-l<cS)return{...h(u,"waiting for the replicas to join"),again:l+cS-i}}else{let m=(p??l)+
+    lS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(u,"the Sentinels report the current epoch")}return{...h({...u,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function pS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return El;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-lS)?.failoverInProgress)return{...El,needs:{own:50}};return El}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>l0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(b=>b.leader===
-    y&&b.epoch===S).length>=x(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
-    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var bl=h({},"no promotion by a Sen\
-    tinel");var ra=2e9;function gs({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function lS(t){let{incarnation:e,plan:n,sentinel:r,
-    sentinels:s}=t;if(!gs(t)&&e?.record?.phase!=="promoting")return!1;let o=I(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ra}function sa(t){if(!gs(t))
+    void 0||o-a>g0)return h(e,"left to the Sentinels");let u=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),l=u.find(({leader:y,epoch:S})=>u.filter(b=>b.leader===
+    y&&b.epoch===S).length>=x(s.sentinels.length)),p=s.sentinelIds.indexOf(l?.leader??""),f=i.get(s.sentinels[p]??"");if(!l||!f||f.replicasAt<a||!f.replicas?.get(s.
+    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=l;return{...h({since:a},"announced the promotion",{sentinels:0}),
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var El=h({},"no promotion by a Sen\
+    tinel");var ia=2e9;function Ss({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function fS(t){let{incarnation:e,plan:n,sentinel:r,
+    sentinels:s}=t;if(!Ss(t)&&e?.record?.phase!=="promoting")return!1;let o=I(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ia}function aa(t){if(!Ss(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-F;return n.hasSentinel&&r.state!=="absent"&&!I(s.get(n.nearest),o)||L(t,o).answered<x(n.sentinels.length)}
-    function uS(t,{downAfter:e}){return t.downAfter===ra&&t.monitorsReplica===!0&&t.heardMs<e}var pS=6e4,u0=400,p0=1e3,f0=500;function fS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-p0,Math.floor(r/2))}function mS(t,e,n){let{plan:r,now:s,
-    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(uS(a,r)&&!n.isNodeLost)
-    return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=m0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
-    l=n.isPatient||d!==void 0?pS:r.downAfter,u=n.isNodeLost?u0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
-    m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=f0);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
-    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function m0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
-    c=d===void 0?"running":In(t)?"busy":"unresponsive",l=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&Yn(t,r);if(l==="bus\
-    y"||p){let f=g("busy",{downAfterMs:pS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
-    "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var oa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
-    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},h0=Object.keys(
-    oa),y0=3,g0=6e5,S0=25e3,hS={sentinels:1e3},yS={sentinels:250,claims:250};function gS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
-    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=g0&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=v0(t,n);return a?oa[a]==="useless"?Rl(t,i,a):i.restarts>=y0?vs(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):oa[a]==="blind"&&w0(t)?Rl(t,i,a):b0(t,i,a):vs({...i,missing:void 0},"the local Sentinel needs no restart")}function v0({
-    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return h0.find(s=>n.includes(s)||r.some(
-    o=>o.reason===s))}function w0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&I(n.get(r),t-F)?.subjectivelyDown)}function b0(t,e,n){let{now:r,
-    plan:s}=t,o=oa[n]!=="working",i=s.sentinels.filter(l=>!R0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=S0;return i.length>0&&!(o&&c)?vs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,hS):!o&&!c?vs(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,hS):E0(t,d,n)}function R0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return Ss(o,t)||o?.contact==="untrusted";let i=Ss(o,t)?o?.view:void 0;
-    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function E0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
-    indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||Ss(m,r)&&m?.claim?.isHeld});if(i)return vs(e,`${n}: the Sentinel at ${i} restarts f\
-    irst`,yS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,yS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
-    get(s.nearest);if(Ss(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
-    claim.at>l;return[...o.values()].every(f=>f===c||!Ss(f,r)||u(f)&&f.viewAt>l)?Rl(t,e,n):a({...d,shownAt:l})}function Ss(t,e){return t?.contact==="answered"&&!te(
-    t,e)}function vs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Rl({now:t},e,n){let r=e.restarts+
+    function mS(t,{downAfter:e}){return t.downAfter===ia&&t.monitorsReplica===!0&&t.heardMs<e}var hS=6e4,S0=400,v0=1e3,w0=500;function yS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-v0,Math.floor(r/2))}function gS(t,e,n){let{plan:r,now:s,
+    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(mS(a,r)&&!n.isNodeLost)
+    return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=b0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
+    u=n.isPatient||d!==void 0?hS:r.downAfter,l=n.isNodeLost?S0:u,p=e.ms===l&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
+    m=p&&e.isConfirmed||a.downAfter===l&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=w0);return{memory:{ms:l,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
+    [{do:"set-down-after",ms:l}]:[],needs:{nearest:200},why:`setting down-after to ${l} ms`,log:c}}function b0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
+    c=d===void 0?"running":In(t)?"busy":"unresponsive",u=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:u)==="unresponsive"||e!==void 0)&&Yn(t,r);if(u==="bus\
+    y"||p){let f=g("busy",{downAfterMs:hS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:u!=="running"?{log:[g(
+    "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var da={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
+    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},R0=Object.keys(
+    da),E0=3,A0=6e5,M0=25e3,SS={sentinels:1e3},vS={sentinels:250,claims:250};function wS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=A0&&(i={...i,restarts:0}),
+    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=O0(t,n);return a?da[a]==="useless"?Al(t,i,a):i.restarts>=E0?ws(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):da[a]==="blind"&&x0(t)?Al(t,i,a):P0(t,i,a):ws({...i,missing:void 0},"the local Sentinel needs no restart")}function O0({
+    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return R0.find(s=>n.includes(s)||r.some(
+    o=>o.reason===s))}function x0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&I(n.get(r),t-F)?.subjectivelyDown)}function P0(t,e,n){let{now:r,
+    plan:s}=t,o=da[n]!=="working",i=s.sentinels.filter(u=>!k0(t,u,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    a.since>=M0;return i.length>0&&!(o&&c)?ws(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,SS):!o&&!c?ws(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,SS):I0(t,d,n)}function k0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return vs(o,t)||o?.contact==="untrusted";let i=vs(o,t)?o?.view:void 0;
+    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function I0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
+    indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||vs(m,r)&&m?.claim?.isHeld});if(i)return ws(e,`${n}: the Sentinel at ${i} restarts f\
+    irst`,vS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,vS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
+    get(s.nearest);if(vs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:u=r}=d,l=f=>f.claim?.isHeld===!1&&f.
+    claim.at>u;return[...o.values()].every(f=>f===c||!vs(f,r)||l(f)&&f.viewAt>u)?Al(t,e,n):a({...d,shownAt:u})}function vs(t,e){return t?.contact==="answered"&&!te(
+    t,e)}function ws(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Al({now:t},e,n){let r=e.restarts+
     +(e.killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[
-    g("sentinel-killed",{reason:n})]}}var A0=1e4,M0=3e3;function SS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?bS(t,e):O0(t,e):h(e,"no Sentinel in this pod")}function vS({
-    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=hl}function O0(t,e){let{now:n,plan:r,sentinel:s,
+    g("sentinel-killed",{reason:n})]}}var T0=1e4,_0=3e3;function bS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?AS(t,e):N0(t,e):h(e,"no Sentinel in this pod")}function RS({
+    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=gl}function N0(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=I(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
-    let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
-    ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
-    hadDataRecorded:!0}),l.saved.patient&&x0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
-    why:l.why,log:l.log}}function x0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&k0(t,e.master);if(r.why="the local Sentinel has \
+    let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},u={sentinel:e.sentinel,saved:e.saved,why:"the l\
+    ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,
+    hadDataRecorded:!0}),u.saved.patient&&C0(t,a,d,u),{memory:u.sentinel===e.sentinel&&u.saved===e.saved?e:{sentinel:u.sentinel,saved:u.saved},orders:u.orders,needs:c,
+    why:u.why,log:u.log}}function C0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&D0(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
-    e.epoch>0)&&s-o>=A0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&P0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
-    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function P0(t,e){let{masterRepliesSince:n,
-    reconnectAfter:r=M0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
-    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function k0({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var I0=1e4,T0=500;function wS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
-    return gs(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?bS(t,e):h(e,"a cutover is pending"),needs:sa(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
-    h(e,"no Sentinel runs while the topology is read-only")}function bS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?RS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    _0(t,ia(e,{adoptingSince:o,startedAt:void 0}),o)}function _0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=D0(t,i?
-    a:o??n);if(d.asking!==void 0)return i?El(e):Al(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),l=c.answered===0?C0(d):void 0;if(l!==void 0)
-    return Al(e,l,{sentinels:500});let u=N0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return El(ia(e,{adopted:u,
-    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,I0)+1e3;return{...El(ia(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
-    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return L0(t,ia(e,F0),u,c.answered)}function N0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
-    epoch:n}:t}function C0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
-    ach other's certificates":void 0}function L0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
-    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return RS(t,e,n?.master??o.servers[0],a,
-    d)}function ia(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Al(t,e,n){return{...h(t,e,n),again:100}}function El(t){return Al(t,"delaying the start, \
-    so that this Sentinel cannot vote twice in one election",{sentinels:T0})}function D0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
+    e.epoch>0)&&s-o>=T0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&L0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function L0(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=_0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function D0({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var F0=1e4,j0=500;function ES(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    return Ss(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?AS(t,e):h(e,"a cutover is pending"),needs:aa(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
+    h(e,"no Sentinel runs while the topology is read-only")}function AS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?MS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    $0(t,ca(e,{adoptingSince:o,startedAt:void 0}),o)}function $0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=H0(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Ml(e):Ol(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),u=c.answered===0?U0(d):void 0;if(u!==void 0)
+    return Ol(e,u,{sentinels:500});let l=W0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Ml(ca(e,{adopted:l,
+    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,F0)+1e3;return{...Ml(ca(e,{adopted:l,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
+    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return B0(t,ca(e,V0),l,c.answered)}function W0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function U0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function B0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return MS(t,e,n?.master??o.servers[0],a,
+    d)}function ca(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Ol(t,e,n){return{...h(t,e,n),again:100}}function Ml(t){return Ol(t,"delaying the start, \
+    so that this Sentinel cannot vote twice in one election",{sentinels:j0})}function H0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
     plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=I(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(te(
     s,t.now))n.someUnreached=!0;else if(Ne(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var F0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function RS(t,e,n,r,s){let o=t.sentinelState.
-    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=gs(t)&&{downAfter:ra};return{memory:{sentinel:{...e.sentinel,startedAt:t.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var V0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function MS(t,e,n,r,s){let o=t.sentinelState.
+    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=Ss(t)&&{downAfter:ia};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var j0=4e3;function ES({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=I(r.get(t.nearest),Math.max(n.since,e-
-    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function AS({now:t},e){return e!==void 0&&t-e>=j0}var $0=1e3,aa=3e4,W0=8,da=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=U0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var q0=4e3;function OS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=I(r.get(t.nearest),Math.max(n.since,e-
+    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function xS({now:t},e){return e!==void 0&&t-e>=q0}var G0=1e3,la=3e4,Y0=8,ua=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=K0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=$0&&e-a>=aa,c=e-(i[0]?.at??s)>=aa;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,W0-1);return{reason:r,since:s,changedAt:o,logged:[
-    {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
-    void 0?void 0:{reason:a,since:d},again:i}}};function U0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
-    confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Ml(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:qe,role:{}},failover:{},switchover:{},announcement:{},
-    sentinelPromotion:{},start:{},maintenance:{},lag:cs,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(l=>l.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=G0&&e-a>=la,c=e-(i[0]?.at??s)>=la;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let u=i.filter(l=>l.reason!==r).slice(0,Y0-1);return{reason:r,since:s,changedAt:o,logged:[
+    {reason:r,at:e},...u]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
+    void 0?void 0:{reason:a,since:d},again:i}}};function K0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
+    confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function xl(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:qe,role:{}},failover:{},switchover:{},announcement:{},
+    sentinelPromotion:{},start:{},maintenance:{},lag:ls,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
     hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},
-    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:yl,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function MS(t,e){let n=new da(e.numbers),r={...e};r.receiving=zg(t,r.receiving,r.member.report,n);let s=Qg(t);if(!s){t.plan.hasServer&&(B0(t,r,n),H0(t,r,n),q0(t,
-    r,n),G0(t,r,n)),K0(t,r,n);let i=gS(t,r.sentinelRestart,X0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",kg(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):z0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function B0(t,e,n){let{throttled:r=!1}=e.
-    saved;e.lag=n.add("lag",Ay(t,e.lag,r)),e.throttle=n.add("flow-control",Zg(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
-    let o=Tm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:i});let a=By(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function H0(t,e,n){let{report:r}=e.member;
-    e.disk=n.add("disk",xm(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",pg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Sy(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",oS(t,e.syncBackoff,r))}function V0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...Nm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function q0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=fl(t,e.pause);let{pausedAt:o}=e.
-    pause;e.nodeLoss=n.add("node-loss",lg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
-    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",yg(t,e.switchover,a));let d=ig(t,e.member);
-    if(d&&s){let b={member:d,own:s,switchover:gg(e.switchover,s),isNodeLost:ta(e.nodeLoss)},{failover:A,ballot:v,choice:E}=n.add("failover",Ly(t,e.failover,b,n));e.
-    failover=A,(v||E)&&(d={...d,ballot:v??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Vr(t,e.saved.restart),p=Do(t,e.
-    saved.restart),f=My(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=ag(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
-    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:V0(t,e)},n),e.start=n.add("start",$g(t,e.start)??$f(t,e.start,d));let{report:y}=e.member;if(!y)return;
-    n.add("forced-promotion",Mf(t,y)),e.announcement=n.add("announcement",dS(t,e.announcement,y));let S=cS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
-    tinel-promotion",S)}function G0(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
+    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Sl,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function PS(t,e){let n=new ua(e.numbers),r={...e};r.receiving=Zg(t,r.receiving,r.member.report,n);let s=eS(t);if(!s){t.plan.hasServer&&(X0(t,r,n),z0(t,r,n),J0(t,
+    r,n),Z0(t,r,n)),tP(t,r,n);let i=wS(t,r.sentinelRestart,nP(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",_g(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):rP(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function X0(t,e,n){let{throttled:r=!1}=e.
+    saved;e.lag=n.add("lag",xy(t,e.lag,r)),e.throttle=n.add("flow-control",nS(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
+    let o=Cm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
+    (e.saved={...e.saved,hasSkipped:i});let a=qy(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function z0(t,e,n){let{report:r}=e.member;
+    e.disk=n.add("disk",Im(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",hg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",by(t,e.suspicion,r)),e.syncBackoff=
+    n.add("sync-backoff",dS(t,e.syncBackoff,r))}function Q0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...Dm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function J0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=hl(t,e.pause);let{pausedAt:o}=e.
+    pause;e.nodeLoss=n.add("node-loss",fg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
+    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",vg(t,e.switchover,a));let d=cg(t,e.member);
+    if(d&&s){let b={member:d,own:s,switchover:wg(e.switchover,s),isNodeLost:sa(e.nodeLoss)},{failover:A,ballot:v,choice:E}=n.add("failover",jy(t,e.failover,b,n));e.
+    failover=A,(v||E)&&(d={...d,ballot:v??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,u=t.stopRequestedAt!==void 0||c,l=qr(t,e.saved.restart),p=$o(t,e.
+    saved.restart),f=Py(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=lg(t,e.member,d,{pausedAt:o,isStopping:u,isExiting:c,isUnloaded:l,hasLostFile:p,replication:f,
+    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:Q0(t,e)},n),e.start=n.add("start",Bg(t,e.start)??Bf(t,e.start,d));let{report:y}=e.member;if(!y)return;
+    n.add("forced-promotion",Pf(t,y)),e.announcement=n.add("announcement",uS(t,e.announcement,y));let S=pS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
+    tinel-promotion",S)}function Z0(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
     saved,seenAsMaster:!1,fenced:!1,skipsRejectedIn:void 0,restart:y&&{substitute:y}}}let{role:i}=e.member.role;if(i){let y=i.kind==="follower"&&i.skipsRejected?i.epoch:
-    void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||ms(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
-    "fence",bg(t,d,!a))),e.pause=n.add("pause",xg(t,e.pause,Y0(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
-    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",rS(t,u,
-    l,p)));let f=n.add("restart",Uf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Vr(t,f),hasLostFile:Do(t,f),isStopping:e.
-    switchover.stopping!==void 0,needsRepair:Cm(t,s)};e.hang=n.add("hang",Ng(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
-    add("incarnation-id",Lg(t,e.incarnationId)))}function Y0({switchover:t,member:e,saved:n,throttle:r}){return ms(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
-    enced":r?.pausesWrites?"throttled":void 0}function K0(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=wS(vl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
-    l",l));return}e.clientRedirect=n.add("client-redirect",hy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
-    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):SS(vl(t),r);Object.assign(e,n.add(
-    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:ta(e.nodeLoss)};e.downAfter=n.add("down-after",mS(
-    t,e.downAfter,a)),e.sentinelElectedAt=ES(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",Cg(t,e.busyLoop))}function X0(t,e){if(!M(t))return lS(t)?[]:[
-    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),vS(t)&&n.push("unresponsive"),AS(t,e.sentinelElectedAt)&&n.push("fail\
-    over-stuck"),Ig(t,e.clockStep)&&n.push("clock-stepped"),n}function z0(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
-    M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==rc)return n.reasonOf("start");if(!(!r&&
-    !ws(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function ws({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ca=class{passwordRotations;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
-    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:l}=e,{driver:u,lifecycle:p,executor:f,sentinelOrders:m}=n,{redis:y,
-    volume:S}=p;this.driver=u,this.passwordRotations=Sh(e).map(v=>new bi(e,v,m));let b=v=>(E,N)=>u.requestRestart(v,E,N);this.renewal=o&&new Hi(e,o,b("tls")),this.userPasswordRotation=
-    i&&new Ri(e,i),s.hasSentinel&&(this.staleEntries=new _i(new Ni(e,b("entries")))),s.hasServer&&(this.clockSkew=new Mi(e,c.servers),this.memoryLimit=new Oi(e,r.memory,
-    y),this.fragmentationGuard=new xi(e),this.workload=new ki(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Di(e,{requestRestart:b("settings"),downAfter:()=>u.
-    memory.downAfter.isConfirmed?u.memory.downAfter.ms:void 0,wasWritable:()=>{R(u.observed)?.role==="replica"&&(u.observed.divergedRun=u.observed.server.run)},followerRole:()=>{
-    let{report:v}=u.memory.member,{role:E,pending:N}=u.memory.member.role;return v?.hasCaughtUp&&N===void 0&&E?.kind==="follower"?E:void 0},reapply:v=>u.reapply(v),
-    overridesAof:()=>S.isConverting||this.mayLackData,log:n.log});let A=[Zm(e,()=>u.peers.expireNearest()),...this.passwordRotations,this.userPasswordRotation,new gi(
-    r,a,d,l),this.renewal,r.gatewayPort!==void 0&&new mi(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Li(e),this.fragmentationGuard,this.workload,
-    s.hasServer&&new Ei(y,r.memory,()=>u.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new fi(e,()=>u.memory.member.role.role?.kind==="leader"),r.snapshots&&
-    new Ai(e,S,v=>f.enqueueWrite("convert-data",v)),Uh(r.runDir)&&new Ti(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:b("addresses"),reapplyRole:()=>u.
+    void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||hs(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
+    "fence",Ag(t,d,!a))),e.pause=n.add("pause",Ig(t,e.pause,eP(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let u=s?.isLeading&&
+    !c?s.term.epoch:void 0,l={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",iS(t,l,
+    u,p)));let f=n.add("restart",Vf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:qr(t,f),hasLostFile:$o(t,f),isStopping:e.
+    switchover.stopping!==void 0,needsRepair:Fm(t,s)};e.hang=n.add("hang",Dg(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
+    add("incarnation-id",jg(t,e.incarnationId)))}function eP({switchover:t,member:e,saved:n,throttle:r}){return hs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
+    enced":r?.pausesWrites?"throttled":void 0}function tP(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,u=ES(bl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
+    l",u));return}e.clientRedirect=n.add("client-redirect",Sy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
+    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):bS(bl(t),r);Object.assign(e,n.add(
+    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:sa(e.nodeLoss)};e.downAfter=n.add("down-after",gS(
+    t,e.downAfter,a)),e.sentinelElectedAt=OS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",Fg(t,e.busyLoop))}function nP(t,e){if(!M(t))return fS(t)?[]:[
+    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),RS(t)&&n.push("unresponsive"),xS(t,e.sentinelElectedAt)&&n.push("fail\
+    over-stuck"),Ng(t,e.clockStep)&&n.push("clock-stepped"),n}function rP(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
+    M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==oc)return n.reasonOf("start");if(!(!r&&
+    !bs(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function bs({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var pa=class{passwordRotations;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
+    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:u}=e,{driver:l,lifecycle:p,executor:f,sentinelOrders:m}=n,{redis:y,
+    volume:S}=p;this.driver=l,this.passwordRotations=bh(e).map(v=>new Ai(e,v,m));let b=v=>(E,N)=>l.requestRestart(v,E,N);this.renewal=o&&new Gi(e,o,b("tls")),this.userPasswordRotation=
+    i&&new Mi(e,i),s.hasSentinel&&(this.staleEntries=new Li(new Di(e,b("entries")))),s.hasServer&&(this.clockSkew=new Pi(e,c.servers),this.memoryLimit=new ki(e,r.memory,
+    y),this.fragmentationGuard=new Ii(e),this.workload=new _i(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new $i(e,{requestRestart:b("settings"),downAfter:()=>l.
+    memory.downAfter.isConfirmed?l.memory.downAfter.ms:void 0,wasWritable:()=>{R(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{
+    let{report:v}=l.memory.member,{role:E,pending:N}=l.memory.member.role;return v?.hasCaughtUp&&N===void 0&&E?.kind==="follower"?E:void 0},reapply:v=>l.reapply(v),
+    overridesAof:()=>S.isConverting||this.mayLackData,log:n.log});let A=[nh(e,()=>l.peers.expireNearest()),...this.passwordRotations,this.userPasswordRotation,new wi(
+    r,a,d,u),this.renewal,r.gatewayPort!==void 0&&new gi(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new ji(e),this.fragmentationGuard,this.workload,
+    s.hasServer&&new Oi(y,r.memory,()=>l.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new yi(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&
+    new xi(e,S,v=>f.enqueueWrite("convert-data",v)),Vh(r.runDir)&&new Ci(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:b("addresses"),reapplyRole:()=>l.
     reapply("role")})];this.tasks=A.filter(v=>!!v)}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,r]);return{...Object.fromEntries(e),...this.
     userPasswordRotation?.states}}tick(e){let n=1/0;for(let r of this.tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.
     driver.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return R(this.driver.observed)?.role==="master"&&!s}get mayLackData(){let{observed:e,memory:n}=this.driver;
-    return n.saved.restart!==void 0||!R(e)||Qe(e)}get isChangingMaster(){let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=L(e,e.now-me);return r||n.switchover.
-    current!==void 0||ws(n)}};var la=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
+    return n.saved.restart!==void 0||!R(e)||Qe(e)}get isChangingMaster(){let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=L(e,e.now-fe);return r||n.switchover.
+    current!==void 0||bs(n)}};var fa=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
-    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var bs=Number.NEGATIVE_INFINITY;function OS(){return{contact:"unknown",askedAt:bs,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:bs}}function xS(){return{
-    contact:"unknown",askedAt:bs,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:bs,vote:void 0,replicas:void 0,replicasAt:bs,claim:void 0}}var rr=5e3,Ol=200,Q0=3,sr=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var Rs=Number.NEGATIVE_INFINITY;function kS(){return{contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:Rs}}function IS(){return{
+    contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Rs,vote:void 0,replicas:void 0,replicasAt:Rs,claim:void 0}}var rr=5e3,Pl=200,sP=3,sr=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?Q0:this.reconnectDelay(r),i=()=>Math.max(et(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?sP:this.reconnectDelay(r),i=()=>Math.max(et(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=rr&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
     connectingSince!==void 0){let i=this.connectingSince+rr;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+rr}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??Ol}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    props.reconnectDelay?.(e)??Pl}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
     connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<rr))return this.connectingSince+
     rr}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<rr){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=J0(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=oP(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function J0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var Z0=50,eP=10,tP=50,nP=200,rP=500,sP=2e3,oP=1e3;function iP({state:t,since:e},n,r){return t==="waiting"?rP:t==="running"&&r-e<sP?eP:n===void 0||r-n<oP?tP:nP}var ua=class{constructor(e){
+    function oP(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var iP=50,aP=10,dP=50,cP=200,lP=500,uP=2e3,pP=1e3;function fP({state:t,since:e},n,r){return t==="waiting"?lP:t==="running"&&r-e<uP?aP:n===void 0||r-n<pP?dP:cP}var ma=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),this.all=
     [...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
@@ -1806,38 +1808,38 @@ data:
     POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
     serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
     r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
-    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?PS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
-    PS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?TS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    TS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
     (s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,
-    unchanged:i}=this.props,a=OS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new sr({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
-    e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
+    unchanged:i}=this.props,a=kS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new sr({connection:u=>r.toServer(e,d?"watch":"peer",u),seen:a,queries:r.serverQueries(
+    e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:u=>this.localDelay(u),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
     let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=
     e.minReplicas;return this.confirmed=a,d});return new sr({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
-    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=xS();this.sentinels.set(
+    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=IS();this.sentinels.set(
     e,a);let d=n.hasSentinel&&e===n.nearest;return new sr({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,
-    reconnectDelay:()=>this.sentinelReconnectMs??(d?Z0:Ol)})}localDelay(e){return iP(this.ownProcess,this.goneSince,e)}};function PS(t,e){return t===void 0||e===void 0?
-    t??e:Math.min(t,e)}var aP=250,pa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    reconnectDelay:()=>this.sentinelReconnectMs??(d?iP:Pl)})}localDelay(e){return fP(this.ownProcess,this.goneSince,e)}};function TS(t,e){return t===void 0||e===void 0?
+    t??e:Math.min(t,e)}var mP=250,ha=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:En(n),attached:Gt(n,R(n)),lacksSentinel:r},
-    o=sa(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
+    o=aa(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
     Another order is being executed."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),
     hasCurrentNonce:r},this.replyToFeeder=n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.
     startAllowedAt=this.now()),this.observed.pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
-    POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of ps(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
+    POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of fs(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+aP),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
-    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var fa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function kS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function IS(t,{member:e,disk:n,
-    clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
-    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=j(t,l.term.master,1.2*Rt);return p?.isLeading===!0&&p.server==="running"&&Pm(t,n)}var cP=4500,ma=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    kS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<cP}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var lP=100,ha=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
-    new fa(d,c),this.peers=new ua({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new pa(e.incarnation,()=>this.
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+mP),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:u}=s;
+    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:u},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var ya=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function _S(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function NS(t,{member:e,disk:n,
+    clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:u}=e;if(!u?.hasCaughtUp||!u.term.isWritable||o.state!=="r\
+    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let l=i.get(s.nearest);if(l?.pendingSince!==void 0||l?.view?.epoch!==u.term.epoch)return!1;
+    let p=j(t,u.term.master,1.2*Rt);return p?.isLeading===!0&&p.server==="running"&&Tm(t,n)}var yP=4500,ga=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    _S(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<yP}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var gP=100,Sa=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
+    new ya(d,c),this.peers=new ma({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new ha(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
-    restartRequests:this.restartRequests,confirmed:void 0,confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Ml(
-    i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new ma;heartbeats=new la;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.POSITIVE_INFINITY;wakesAt;changed(){
+    restartRequests:this.restartRequests,confirmed:void 0,confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=xl(
+    i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new ga;heartbeats=new fa;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.POSITIVE_INFINITY;wakesAt;changed(){
     this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.sleep(this.props.host.clock.now()):
     this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.now()});let{plan:r,
     epochRecord:s}=this.observed;r.detectNodeLoss&&e.ordinal===s?.term.master&&this.masterHeartbeatReceived(),n&&!this.canWait(e)&&this.changed()}masterHeartbeatReceived(){
@@ -1845,51 +1847,51 @@ data:
     memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.
     ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(e)&&this.changed()}requestRestart(e,n,r){n&&this.restartRequests.
     set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:
-    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=MS}=this.props,{observed:s,peers:o}=this,
+    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=PS}=this.props,{observed:s,peers:o}=this,
     i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),o.tick(i));o.setLocalProcess(s.server),s.confirmed=o.confirmed,
-    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<lP;if(e&&
-    c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&
-    u!==this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)
-    n.log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
-    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&IS(this.observed,this.memory)}execute(e){
+    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<gP;if(e&&
+    c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let u=r(s,this.memory);this.decision=u;let{report:l}=u.memory.member,p=l!==void 0&&
+    l!==this.memory.member.report;this.memory=u.memory,p&&(n.publish(l),!this.canWait(l)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of u.log)
+    n.log(f);for(let f of u.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(u,i,d),this.heartbeats.expectWithin(u.needs.heartbeat,
+    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&NS(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var xl=require("node:fs/promises"),ir=require("node:path");var CS=require("node:fs"),ya=require("node:fs/promises"),or=require("node:path");var TS=require("node:net");var _S={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function NS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
-    let l=Pt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Pt(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(Pt(a))??a,like:(a,d)=>a!==void 0&&(0,TS.isIP)(a)===0?o.get(d)??d:d}}function LS(t,e,n,{canonical:r}=_S){let s=(0,or.join)(t,"sentinel"),{master:o,...i}=Ys(_((0,or.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:uP(o,
-    _($d(t)),n,r),...i,hadData:(0,CS.existsSync)(Le(t,"had-data"))}}function uP(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function DS(t){let e=(0,or.join)(t,"sentinel");for(let n of await(0,ya.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ya.rm)((0,or.join)(e,n),{force:!0})}async function FS(t,e,n){await Promise.all([Z((0,or.join)(t,"sentinel","sentinel\
-    .conf"),e),Z($d(t),pP(n))])}function pP(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var ga=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var kl=require("node:fs/promises"),ir=require("node:path");var FS=require("node:fs"),va=require("node:fs/promises"),or=require("node:path");var CS=require("node:net");var LS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function DS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    let u=Pt(t[a][d]);s.set(u,c).set(e[a][d],c),o.set(c,u)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Pt(d))??a);return{
+    isFormer:a=>i.has(a),canonical:a=>s.get(Pt(a))??a,like:(a,d)=>a!==void 0&&(0,CS.isIP)(a)===0?o.get(d)??d:d}}function jS(t,e,n,{canonical:r}=LS){let s=(0,or.join)(t,"sentinel"),{master:o,...i}=Xs(_((0,or.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:SP(o,
+    _(Ud(t)),n,r),...i,hadData:(0,FS.existsSync)(Le(t,"had-data"))}}function SP(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function $S(t){let e=(0,or.join)(t,"sentinel");for(let n of await(0,va.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,va.rm)((0,or.join)(e,n),{force:!0})}async function WS(t,e,n){await Promise.all([Z((0,or.join)(t,"sentinel","sentinel\
+    .conf"),e),Z(Ud(t),vP(n))])}function vP(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var wa=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,xl.readFile)((0,ir.join)(s.configDir,"redis.conf"),"utf8"),u=ho(s.runDir);q(u);let{password:p,userLines:f}=a.auth("server",i,Jm(s)),m=Du({template:zh(
-    l,s.engine,Kh(r.version)??""),loadDirectives:[Xm,...c],busyReplyMs:fS(o),bind:Qm(s),port:s.redisPort,dir:(0,ir.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?ns(s):
-    o.me,auth:{password:p,userLines:[...f,Ff(s.passwordsDir)]},login:Y(s,"replication",i.used),tls:d?.config});G((0,ir.join)(s.runDir,"redis.conf"),m),this.serverStarted(
+    n),u=await(0,kl.readFile)((0,ir.join)(s.configDir,"redis.conf"),"utf8"),l=So(s.runDir);q(l);let{password:p,userLines:f}=a.auth("server",i,th(s)),m=ju({template:Zh(
+    u,s.engine,Qh(r.version)??""),loadDirectives:[Jm,...c],busyReplyMs:yS(o),bind:eh(s),port:s.redisPort,dir:(0,ir.join)(s.dataDir,"redis"),pidFile:l,me:s.tls?rs(s):
+    o.me,auth:{password:p,userLines:[...f,Wf(s.passwordsDir)]},login:Y(s,"replication",i.used),tls:d?.config});G((0,ir.join)(s.runDir,"redis.conf"),m),this.serverStarted(
     {token:r.token,aside:e===!0,substitute:n}),this.redis.order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){
     let n=this.sentinel.runningToken;n!==void 0&&(e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.
-    waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,l=(0,ir.join)(s.dataDir,"sentinel"),u=Fu({template:await(0,xl.readFile)(
-    (0,ir.join)(s.configDir,"sentinel.conf"),"utf8"),bind:js(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,me:o.nearest,servers:o.servers,
+    waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,u=(0,ir.join)(s.dataDir,"sentinel"),l=$u({template:await(0,kl.readFile)(
+    (0,ir.join)(s.configDir,"sentinel.conf"),"utf8"),bind:$s(s),port:s.sentinelPort,redisPort:s.redisPort,dir:u,masterName:s.masterName,me:o.nearest,servers:o.servers,
     sentinels:o.sentinels,sentinelIds:o.sentinelIds,auth:d.auth("sentinel",a),serverLogin:Y(s,"sentinel",i.used),sentinelLogin:Y(s,"sentinel",a.used),tls:c?.config,
-    ...n});await FS(s.dataDir,u,o.servers),Hh(s.runDir),this.sentinel.order("start",r.token)}};var Il=require("node:path");var jS=require("node:http");var fP=1e3;function $S(t){let e=AbortSignal.timeout(fP);return new Promise(n=>{(0,jS.request)({...t,path:xu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}function WS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var US=require("node:net");var mP=["ECONNREFUSED","ECONNRESET"];function BS(t,e,n){let r=(0,US.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(mP.includes(s)?"done":"refused"))}var Pl=require("node:fs"),VS=require("node:fs/promises"),qS=require("node:path");var HS=Buffer.alloc(512),hP=["ENOSPC","EDQUOT"],Sa=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,qS.join)(this.dataDir,
-    "disk-probe"),Pl.constants.O_WRONLY|Pl.constants.O_CREAT,432),await this.file.write(HS,0,HS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,VS.statfs)(this.
-    dataDir),this.file.sync()]);return e*n<gc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,hP.includes(e.code)?"refused":
-    "failed"}}};var kl=require("node:path");async function GS(t){let e=(0,kl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Ut((0,kl.join)(e,n))}catch(n){
-    if(n.code!=="ENOENT")throw n}}var yP=["CONFIG","SET","appendonly","yes"],va=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
-    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new Sa(e.settings.dataDir),this.markLink=new Ee(en(e,e.settings.
+    ...n});await WS(s.dataDir,l,o.servers),Gh(s.runDir),this.sentinel.order("start",r.token)}};var _l=require("node:path");var US=require("node:http");var wP=1e3;function BS(t){let e=AbortSignal.timeout(wP);return new Promise(n=>{(0,US.request)({...t,path:ku,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}function HS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var VS=require("node:net");var bP=["ECONNREFUSED","ECONNRESET"];function qS(t,e,n){let r=(0,VS.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(bP.includes(s)?"done":"refused"))}var Il=require("node:fs"),YS=require("node:fs/promises"),KS=require("node:path");var GS=Buffer.alloc(512),RP=["ENOSPC","EDQUOT"],ba=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,KS.join)(this.dataDir,
+    "disk-probe"),Il.constants.O_WRONLY|Il.constants.O_CREAT,432),await this.file.write(GS,0,GS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,YS.statfs)(this.
+    dataDir),this.file.sync()]);return e*n<vc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,RP.includes(e.code)?"refused":
+    "failed"}}};var Tl=require("node:path");async function XS(t){let e=(0,Tl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Ut((0,Tl.join)(e,n))}catch(n){
+    if(n.code!=="ENOENT")throw n}}var EP=["CONFIG","SET","appendonly","yes"],Ra=class{constructor(e,n,r,s,o,i,a,d,c,u,l){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=u;this.guard=l;this.diskProbe=new ba(e.settings.dataDir),this.markLink=new Ee(en(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;markLink;diskProbe;writeQueue=Promise.resolve();flushing;unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"kill-script":()=>{this.killScript()},"end-sentinel":e=>this.attempt(e.do,()=>this.engines.
     killSentinel(e.reason==="read-only")),"set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.
-    do,()=>q((0,Il.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),
-    this.enqueueWrite(e.do,async()=>Jt((0,Il.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(
-    yP)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
+    do,()=>q((0,_l.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),
+    this.enqueueWrite(e.do,async()=>Jt((0,_l.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(
+    EP)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
     "set-feeder":e=>{this.roles.setFeeder(e,()=>this.mayImport(),n=>this.finish(e.number,n))},"read-position":({number:e})=>{this.writeQueue.then(this.readData).then(
     ()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-c\
     lients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),probe:({machine:e,number:n})=>this.probe(e,n),"probe-disk":({
@@ -1899,89 +1901,89 @@ data:
     sentinels.claimRestart(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].
     join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){
     return this.failed("set-feeder",e),!1}}async setFact(e,n){e==="incomplete"&&n&&await this.guard.beforeDiscard(),(e==="incomplete"||e==="outdated")&&this.unwritten.
-    add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await af(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
-    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=GS(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
+    add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await lf(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
+    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=XS(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
     void 0})}async killScript(){let e=this.servers.link(this.context.plan.me);(await Promise.all(["SCRIPT","FUNCTION"].map(r=>e?.request([r,"KILL"])))).some(r=>r?.kind===
-    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,WS(s)))}pause({ms:e,drains:n,
-    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():$S({host:s,port:o}).
+    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,HS(s)))}pause({ms:e,drains:n,
+    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():BS({host:s,port:o}).
     then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(
-    e,s.sentinelPort);BS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
-    "CLIENT","LIST","TYPE","normal"]);for(let r of mp(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
-    all($p(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Wp(e))}enqueueWrite(e,n){this.
+    e,s.sentinelPort);qS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
+    "CLIENT","LIST","TYPE","normal"]);for(let r of yp(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
+    all(Bp(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Hp(e))}enqueueWrite(e,n){this.
     writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.
-    message}`))}};var _l=require("node:fs"),Ra=require("node:path");var YS=require("node:timers/promises"),Tl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,YS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function wa(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Tl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),ba=require("node:path");var Rs=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ba.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    message}`))}};var Cl=require("node:fs"),Ma=require("node:path");var zS=require("node:timers/promises"),Nl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,zS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ea(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Nl(n,r);for(let c=1;;c++){try{return await t()}catch(u){if(performance.now()>
+    a)throw u;i?.(u,c)}await d.wait(o)}}var Nt=require("node:fs"),Aa=require("node:path");var Es=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Aa.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
     exec(_(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${mr(`${this.pathPrefix}.waiting`)} ${mr(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=KS(`${this.pathPrefix}.waiting`),this.running=KS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=QS(`${this.pathPrefix}.waiting`),this.running=QS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Nt.openSync)(`${this.pathPrefix}.orders`,Nt.constants.
     O_RDWR|Nt.constants.O_NONBLOCK);try{(0,Nt.writeSync)(r,`${e} ${n}
     `)}finally{(0,Nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
-    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,ba.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function KS(t){let[e,n=""]=(_(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var gP=5e3,XS="start",Nl=128,zS=[4,6,7,8,11].map(t=>Nl+t),SP=Nl+9,Ea=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
-    isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Vn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Rs(d,"redis",a.now(),c=>this.
-    prepareServer(c),o),this.sentinel=new Rs(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Us(d),
-    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:kr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Aa.basename)(this.running):void 0;n===this.process.state&&r===
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function QS(t){let[e,n=""]=(_(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var AP=5e3,JS="start",Ll=128,ZS=[4,6,7,8,11].map(t=>Ll+t),MP=Ll+9,Oa=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Vn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Es(d,"redis",a.now(),c=>this.
+    prepareServer(c),o),this.sentinel=new Es(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Bs(d),
+    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Ir};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:Kp(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Vt(this.context.
+    this.recorder={stop:s,done:Qp(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Vt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
-    let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
-    me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(XS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let u=n.servers.get(n.plan.
+    me);u?.info?.loading===!1&&u.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
+    !0&&s.token===o;a&&this.waiting.clear(JS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
-    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,Ra.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...zS,SP].includes(this.redis.lastExit()?.status??
-    0);this.needsFullSync=s&&o||(0,_l.existsSync)(Le(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,Ra.join)(n.runDir,"promote")),q($e(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(XS,a,"error")}await this.retryUntilSuccess("\
+    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,Ma.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...ZS,MP].includes(this.redis.lastExit()?.status??
+    0);this.needsFullSync=s&&o||(0,Cl.existsSync)(Le(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,Ma.join)(n.runDir,"promote")),q($e(n.runDir));
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(JS,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
-    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Vt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
-    write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Nl||zS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
-    server?.substitute&&(0,_l.existsSync)(ho(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
+    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},u=Vt(n.dataDir)?.id,{data:l,fingerprint:p}=await this.volume.inspect(e.version,c,u);d!==void 0&&this.
+    write({...this.saved,failure:{status:d,fingerprint:p}}),l.fault!==void 0&&r(g("data-unreadable",{},l.fault)),this.data=l})}exitedEarly(){let e=this.redis.lastExit(),
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Ll||ZS.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    server?.substitute&&(0,Cl.existsSync)(So(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await Zd((0,Ra.join)(e,"sentinel")),await DS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await wa(n,{delayMs:gP,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return LS(e.dataDir,e.masterName,n.servers,r)}};var QS=require("node:path");var Aa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
-    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<ec||n?.isPreparing||n?.isLeading)return;q((0,QS.join)(
+    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await tc((0,Ma.join)(e,"sentinel")),await $S(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    await Ea(n,{delayMs:AP,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return jS(e.dataDir,e.masterName,n.servers,r)}};var ev=require("node:path");var xa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
+    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<nc||n?.isPreparing||n?.isLeading)return;q((0,ev.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
-    {order:"promote"},i))}};var Ma=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new oo(e);let{servers:c,sentinels:l}=this.transport;
-    this.facts=new pi(o.dataDir),this.lifecycle=new Ea(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
-    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new ci(o.dataDir);let S={agentId:(0,JS.randomBytes)(8).toString(
-    "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},b=new Yo(e,ee=>this.executor.enqueueWrite(
-    "save-incarnation",ee));this.driver=new ha({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:b});let{peers:A,results:v}=this.driver,E=new ti(
-    e,l,A.sentinels,S.agentId);this.roles=new Co(e,()=>gp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let N=new ga(e,u,p,ee=>this.guard.aroundStart(
-    ee,()=>this.prepareData(ee)),ee=>this.lifecycle.started(ee));this.restartSnapshot=new Fo(e,c,this.lifecycle),this.promotionRequest=new Aa(o.runDir,d),this.overrideRequest=
-    new _o(o,d,()=>this.dropStagedFiles());let X={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new Ko(X);let P=new no(e,c);this.
-    guard=new ai({dataDir:o.dataDir,snapshots:o.snapshots,server:P,observed:()=>this.driver.observed,log:d,isChosen:()=>this.driver.memory.member.report?.isPreparing===
-    !0}),this.executor=new va(e,c,E,N,this.facts,v,this.roles,()=>this.lifecycle.readData(),ee=>A.expireServer(ee),{request:ee=>this.prepareStop(P,ee)},this.guard),
-    this.tasks=new ca(X,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:E,log:ee=>n.log(ee)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
+    {order:"promote"},i))}};var Pa=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new ao(e);let{servers:c,sentinels:u}=this.transport;
+    this.facts=new hi(o.dataDir),this.lifecycle=new Oa(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:l,sentinel:p}=this.lifecycle;this.lifecycle.
+    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new pi(o.dataDir);let S={agentId:(0,tv.randomBytes)(8).toString(
+    "hex"),epochRecord:this.recordFile.read(),server:l.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},b=new zo(e,ee=>this.executor.enqueueWrite(
+    "save-incarnation",ee));this.driver=new Sa({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:b});let{peers:A,results:v}=this.driver,E=new si(
+    e,u,A.sentinels,S.agentId);this.roles=new Fo(e,()=>vp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let N=new wa(e,l,p,ee=>this.guard.aroundStart(
+    ee,()=>this.prepareData(ee)),ee=>this.lifecycle.started(ee));this.restartSnapshot=new Wo(e,c,this.lifecycle),this.promotionRequest=new xa(o.runDir,d),this.overrideRequest=
+    new Lo(o,d,()=>this.dropStagedFiles());let X={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new Qo(X);let P=new so(e,c);this.
+    guard=new li({dataDir:o.dataDir,snapshots:o.snapshots,server:P,observed:()=>this.driver.observed,log:d,isChosen:()=>this.driver.memory.member.report?.isPreparing===
+    !0}),this.executor=new Ra(e,c,E,N,this.facts,v,this.roles,()=>this.lifecycle.readData(),ee=>A.expireServer(ee),{request:ee=>this.prepareStop(P,ee)},this.guard),
+    this.tasks=new pa(X,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:E,log:ee=>n.log(ee)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
     let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(Et(this.driver.observed)&&i?.isPreparing&&
-    i.choice?.isForced&&Ur(n)){let d=await Rf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
-    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&_m(this.driver.memory.
-    rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?sc:n),r&&await this.guard.refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.
-    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,ZS.existsSync)($e(e))||await Io(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
-    endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new $o({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,
+    i.choice?.isForced&&Br(n)){let d=await Mf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
+    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&Lm(this.driver.memory.
+    rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?ic:n),r&&await this.guard.refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.
+    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,nv.existsSync)($e(e))||await No(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
+    endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Bo({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,
     tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.
     detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(
-    a)})}};var vP=["failover-completed","promotion-announced"],Oa=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){vP.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    a)})}};var OP=["failover-completed","promotion-announced"],ka=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){OP.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var wP=1e4,bP=100,xa=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new Ma(e,this,n,()=>this.filesChanged()),this.driver=
-    this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new Oa;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new J(
-    wP);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var xP=1e4,PP=100,Ia=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new Pa(e,this,n,()=>this.filesChanged()),this.driver=
+    this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new ka;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new J(
+    xP);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
-    nning":au(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
-    local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new Bs(this.context,{host:r,port:s})),this.observed.epochRecord&&this.parts.executor.enqueueWrite(
+    nning":cu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
+    local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new Hs(this.context,{host:r,port:s})),this.observed.epochRecord&&this.parts.executor.enqueueWrite(
     "open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.
     parts.peerNetwork.listen(Dt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
-    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(bP)};try{(0,Es.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ad)||
+    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(PP)};try{(0,As.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ld)||
     this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}defer(e){setImmediate(
     e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n),this.parts.promotionRequest.
     review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);let r=Math.min(this.fileCheck.due,this.parts.peerNetwork.
@@ -1994,166 +1996,165 @@ data:
     term.epoch&&(this.electedWith={epoch:r,forcedIn:o,keys:R(this.observed)?.keys,stream:e.joinedWith?.position.stream}),n(!0)})}publish(e){this.parts.peerNetwork.publish(
     {...e,admitsLineage:!0})}persist(e,n){this.parts.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e),e.name==="order-accepted"&&e.fields.
     order==="replace"&&this.parts.guard.allowReplacement()}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);
-    this.counters.silence(n?.pendingSince,e.now),this.counters.role(k(n,e.now-me)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
-    update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Es.existsSync)((0,Cl.join)(
-    r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Au(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Es.existsSync)((0,Cl.join)(
-    r,"promote")),this.parts.overrideRequest.poll()}};var ev=require("node:events"),tv=require("node:net");var Ll=["redis","sentinel","master","replica"],Pa={reason:"the topology is receiving data",certain:!0};function nv(t){let e=t("master");return e?t("replica")?e===Pa?"receiving":e.certain?"none":"unsure":"replica":"master"}var RP=5e3,EP=2e3,AP=1024,MP=/^\n{1,64}$/,
-    ka=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,tv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=EP,await(0,ev.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),RP).unref(),
+    this.counters.silence(n?.pendingSince,e.now),this.counters.role(k(n,e.now-fe)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
+    update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,As.existsSync)((0,Dl.join)(
+    r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Ou(r,e.realNow)??e.switchover,e.promoteOrdered=(0,As.existsSync)((0,Dl.join)(
+    r,"promote")),this.parts.overrideRequest.poll()}};var rv=require("node:events"),sv=require("node:net");var Fl=["redis","sentinel","master","replica"],Ta={reason:"the topology is receiving data",certain:!0};function ov(t){let e=t("master");return e?t("replica")?e===Ta?"receiving":e.certain?"none":"unsure":"replica":"master"}var kP=5e3,IP=2e3,TP=1024,_P=/^\n{1,64}$/,
+    _a=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,sv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=IP,await(0,rv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),kP).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>AP?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>MP.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>TP?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>_P.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var uv=require("node:crypto"),Ta=require("node:fs"),Ms=require("node:path");var rv=require("node:crypto"),sv=require("node:net"),ov=require("node:path");var Dl=require("node:path");var ar=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Dl.join)(e,"user-passwords"),this.stored=OP(_(this.path))}dir;users;path;stored;hashesOf(e){
-    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Ge((0,Dl.join)(this.dir,r));if(s===void 0)return{
-    user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=rt(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
-    changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function OP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function iv(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=As(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>Fl(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...Y(t,"agent",PP(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?$n(m.reply):
-    void 0;return y?{...Fl(p,i,await d(y,"PING")),master:td(y)}:Fl(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,gm)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}async function av(t){let e=As(t),n=s=>Ye({host:s,port:t.
-    sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function Fl(t,e,n){let r=(0,sv.isIP)(
+    `)}};var mv=require("node:crypto"),Ca=require("node:fs"),Os=require("node:path");var iv=require("node:crypto"),av=require("node:net"),dv=require("node:path");var jl=require("node:path");var ar=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,jl.join)(e,"user-passwords"),this.stored=NP(_(this.path))}dir;users;path;stored;hashesOf(e){
+    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Ge((0,jl.join)(this.dir,r));if(s===void 0)return{
+    user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=st(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
+    changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function NP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function cv(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=Ms(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>$l(p,f,await d(
+    {host:p,port:f},"PING")),u=async p=>{let f={host:p,port:i,...Y(t,"agent",LP(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?$n(m.reply):
+    void 0;return y?{...$l(p,i,await d(y,"PING")),master:sd(y)}:$l(p,i,m)},l=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
+    void 0?[]:n.map(p=>c(p,wm)),...r.map(u),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${l}`,Number(f)))])}async function lv(t){let e=Ms(t),n=s=>Ye({host:s,port:t.
+    sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function $l(t,e,n){let r=(0,av.isIP)(
     t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind==="denied"||s;return{service:r,port:e,problem:o?void 0:
-    Ie(n)}}function PP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return nt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function As(t){if(!t.
+    Ie(n)}}function LP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return rt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function Ms(t){if(!t.
     tls||!kt(t))return;let{value:e,fault:n}=er(t.tls.dir,Jn(t,t.tls));if(!e)throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}
-    async function dv(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
-    ""?[]:st(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,ov.join)(o,u))].map(u=>{let{value:p,fault:f}=Ge(u);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>nt.load(s,{},u)),l=new ar(s,o,i);return{acceptedFor:await kP(t,i,e),isCurrent:d.
-    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function kP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
-    redisPort:i,sentinelPort:a}=t,d=As(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ye({host:r,port:l,tls:d},["AUTH",f,m],2500,
-    Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Ie(
-    y)}.`)},p=l===a&&await u("default",(0,rv.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",St(n,"agent"))&&c.add(
-    "agent")}return[...c]}function Ia({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function cv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=hi(t,n),s=e.resolver(
-    ns(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=kt(t)?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var lv="cli-password.",IP=6e4;function pv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    async function uv(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
+    ""?[]:ot(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(l=>(0,dv.join)(o,l))].map(l=>{let{value:p,fault:f}=Ge(l);if(p===void 0)throw new Error(`A new pod co\
+    uld not use ${l}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(l=>rt.load(s,{},l)),u=new ar(s,o,i);return{acceptedFor:await DP(t,i,e),isCurrent:d.
+    includes(e)||c.some(l=>l?.used===e),isRotating:c.some(l=>l?.accepted)||i.some(l=>u.hashesOf(l).length>1)}}async function DP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    redisPort:i,sentinelPort:a}=t,d=Ms(t),c=new Set;for(let u of[...s?[i]:[],...o?[a]:[]]){let l=async(f,m)=>{let y=await Ye({host:r,port:u,tls:d},[Ys,f,m],2500,Ke);
+    if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${u} could not be tested: ${Ie(
+    y)}.`)},p=u===a&&await l("default",(0,iv.randomUUID)());for(let f of p?e:["default",...e])await l(f,n)&&c.add(f);t.users&&await l("agent",St(n,"agent"))&&c.add(
+    "agent")}return[...c]}function Na({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function pv(t,e,n){if(!e)return(u,l)=>({host:u,port:l});let r=Si(t,n),s=e.resolver(
+    rs(t),r),o=t.tls?.transition;if(!o)return s;let i=(u,l)=>({host:r.get(u)??u,port:l}),a=kt(t)?s:i,{local:d,redisPort:c}=t;return(u,l)=>u!==d?a(u,l):{host:d,port:(l===
+    c?o.redis:o.sentinel).plain}}var fv="cli-password.",FP=6e4;function hv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=TP(t,e,r);for(let{path:a,modifiedAt:d}of fv(t.runDir,new RegExp(`^${lv}`)))Date.now()-d>IP&&q(a);let o=(0,Ms.join)(t.runDir,`${lv}${(0,uv.randomUUID)()}`);
+    tics":"default"),s=jP(t,e,r);for(let{path:a,modifiedAt:d}of yv(t.runDir,new RegExp(`^${fv}`)))Date.now()-d>FP&&q(a);let o=(0,Os.join)(t.runDir,`${fv}${(0,mv.randomUUID)()}`);
     Jt(o,`${s??""}
-    `);let i=[..._P(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function TP(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:st(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Ge((0,Ms.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return $l(t,e);let a=r&&Zt.find(c=>c===n);if(a)return St($l(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
-    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function _a(t,e,n){let r=e==="redis"?t.redisPort:t.sentinelPort,s=Y(
-    t,n,$l(t,e));return{host:t.local,port:r,tls:As(t),...s}}function $l({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r==="sentinel"?e:"same",o=typeof s==
-    "object"?s.file:t;if(s==="none"||o===void 0)return;let i=nt.load(n,Ge(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error("The topology's Secr\
-    et has no valid password. Run status to see why.");return i.used}function _P(t,e){let n=Ia(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),s=["-h",t.local,
-    "-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=fv(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has \
-    no valid certificate yet. Run status to see why.");let i=a=>(0,Ms.join)(o.path,re[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}
-    function fv(t,e){return(0,Ta.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Ms.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Ta.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??
-    0}))}var Na=require("node:os"),Hl=require("node:timers/promises");var mv=8e3,NP=128,CP=5,vv=/^(agent|sentinel|gateway)-|^diagnose$/;async function wv(t,e){(0,Na.setPriority)(Na.constants.priority.PRIORITY_LOW);let n=["default",
-    Cu,...t.usersDir===void 0?[]:st(t)],r=async i=>{let[a,d]=await Promise.all([LP(i),gv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:WP(
+    `);let i=[...$P(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function jP(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:ot(t);
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:u}=Ge((0,Os.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${u}.`);return c}
+    let i=r?.default!=="closed";if(n==="default"&&i)return Ul(t,e);let a=r&&Zt.find(c=>c===n);if(a)return St(Ul(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
+    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function La(t,e,n){let r=e==="redis"?t.redisPort:t.sentinelPort,s=Y(
+    t,n,Ul(t,e));return{host:t.local,port:r,tls:Ms(t),...s}}function Ul({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r==="sentinel"?e:"same",o=typeof s==
+    "object"?s.file:t;if(s==="none"||o===void 0)return;let i=rt.load(n,Ge(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error("The topology's Secr\
+    et has no valid password. Run status to see why.");return i.used}function $P(t,e){let n=Na(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),s=["-h",t.local,
+    "-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=yv(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has \
+    no valid certificate yet. Run status to see why.");let i=a=>(0,Os.join)(o.path,re[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}
+    function yv(t,e){return(0,Ca.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Os.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Ca.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??
+    0}))}var Da=require("node:os"),ql=require("node:timers/promises");var gv=8e3,WP=128,UP=5,Rv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Ev(t,e){(0,Da.setPriority)(Da.constants.priority.PRIORITY_LOW);let n=["default",
+    Du,...t.usersDir===void 0?[]:ot(t)],r=async i=>{let[a,d]=await Promise.all([BP(i),wv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:YP(
     i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    hv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?hv(t,"sentinel",i=>gv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function hv(t,e,n){let r={..._a(t,e,"diagnostics"),connectTimeoutMs:mv},s=jt.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
-    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,mv);if(i.kind!=="reply")throw new Error(Ie(i));return i.reply})}finally{s.close()}}async function LP(t){
-    let e=await yv(t);await(0,Hl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([yv(t),t("SLOWLOG","GET",String(NP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=oe(
-    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!vv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=$t(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
-    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await FP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ro(d).
-    slice(0,CP),readers:Bl(d.map(fp).filter(({bytes:c})=>c>0))}}async function yv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
-    startsWith("errorstat_")||DP.test(n)))}var DP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function FP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Wl(m),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Od(u)}});return Promise.all(i)}async function gv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=$t(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Zt.some(d=>d===i);return!o||a||vv.
-    test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),ageSeconds:Number(
-    s("age-seconds"))}})}var jP=200,bv=5,$P=1e3,Sv=120;async function WP(t,e,n){let r=[...Vs(e)].map(([a,d])=>({db:a,keys:d})),s=new Ul,o=performance.now()+n,i=!0;for(let[
-    a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));let l="0";do{let u=performance.
-    now(),[p,f]=await t("SCAN",l,"COUNT",String(jP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())s.add(d,S,m[y]);l=p,await(0,Hl.setTimeout)(
-    performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:ld(e),isComplete:i}}function Wl(t){return t.length>Sv?`${t.slice(0,
-    Sv)}\u2026`:t}function UP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ul=class{largest=[];patterns=new Map;add(e,n,r){if(typeof r!=
-    "number")return;let s=UP(n),o=this.patterns.size<$P||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(o,{name:o,keys:i+
-    1,bytes:a+r}),r<=(this.largest[bv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Wl(n));this.largest=Bl([...d,{db:e,name:Wl(n),bytes:r}])}get result(){
-    let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,patterns:Bl(e)}}};function Bl(t){
-    return t.sort((e,n)=>n.bytes-e.bytes).slice(0,bv)}var aw=require("node:path");var Ct=require("node:path");var Ca="temp-count.aof",Rv="appendonly.aof.2.incr.aof",BP=`redis.log(redis.LOG_WARNING, '${Dm} ' .. redis.call('INFO', 'keyspace'))`,HP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function Av({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(HP)??[],`port 0
+    Sv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Sv(t,"sentinel",i=>wv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function Sv(t,e,n){let r={...La(t,e,"diagnostics"),connectTimeoutMs:gv},s=jt.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
+    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,gv);if(i.kind!=="reply")throw new Error(Ie(i));return i.reply})}finally{s.close()}}async function BP(t){
+    let e=await vv(t);await(0,ql.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([vv(t),t("SLOWLOG","GET",String(WP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=oe(
+    n,"server_time_usec",0)/1e6,a=([,,,,c,u])=>!Rv.test(u)&&!c.endsWith(`:${n.get("master_port")}`),d=$t(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
+    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await VP(t,r.filter(a),i),latency:s.map(([c,u,l])=>({event:c,ageSeconds:i-u,ms:l})),hosts:oo(d).
+    slice(0,UP),readers:Vl(d.map(hp).filter(({bytes:c})=>c>0))}}async function vv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
+    startsWith("errorstat_")||HP.test(n)))}var HP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function VP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    u,l]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?u[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Bl(m),bytes:y}:
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:kd(l)}});return Promise.all(i)}async function wv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,u)=>u%2===1&&r[u-1]===d)??""),[o]=$t(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Zt.some(d=>d===i);return!o||a||s(
+    "object")===Ys||Rv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
+    ageSeconds:Number(s("age-seconds"))}})}var qP=200,Av=5,GP=1e3,bv=120;async function YP(t,e,n){let r=[...qs(e)].map(([a,d])=>({db:a,keys:d})),s=new Hl,o=performance.
+    now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,u)=>c.keys-u.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
+    let u="0";do{let l=performance.now(),[p,f]=await t("SCAN",u,"COUNT",String(qP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
+    s.add(d,S,m[y]);u=p,await(0,ql.setTimeout)(performance.now()-l)}while(u!=="0"&&performance.now()<c);i&&=u==="0"}return{...s.result,total:fd(e),isComplete:i}}function Bl(t){
+    return t.length>bv?`${t.slice(0,bv)}\u2026`:t}function KP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Hl=class{largest=[];patterns=new Map;add(e,n,r){
+    if(typeof r!="number")return;let s=KP(n),o=this.patterns.size<GP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
+    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Av-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Bl(n));this.largest=Vl([...d,{db:e,name:Bl(
+    n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
+    patterns:Vl(e)}}};function Vl(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Av)}var lw=require("node:path");var Ct=require("node:path");var Fa="temp-count.aof",Mv="appendonly.aof.2.incr.aof",XP=`redis.log(redis.LOG_WARNING, '${$m} ' .. redis.call('INFO', 'keyspace'))`,zP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function xv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(zP)??[],`port 0
     unixsocket "${(0,Ct.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
-    appenddirname ${Ca}
-    `];return await Wt((0,Ct.join)(s,Ca),async i=>{await r.write(i);let a=[mn,Rv];await Z((0,Ct.join)(i,Rv),Ev("EVAL",BP,"0")+Ev("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    appenddirname ${Fa}
+    `];return await Wt((0,Ct.join)(s,Fa),async i=>{await r.write(i);let a=[mn,Mv];await Z((0,Ct.join)(i,Mv),Ov("EVAL",XP,"0")+Ov("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await Z((0,Ct.join)(i,Se),Fn({base:fn,increments:a})),await Z((0,Ct.join)(i,"redis.conf"),o.join(`
-    `))}),(0,Ct.join)(s,Ca,"redis.conf")}function Mv(t){return w.rm((0,Ct.join)(t,"redis",Ca),{recursive:!0,force:!0})}function Ev(...t){return`*${t.length}\r
+    `))}),(0,Ct.join)(s,Fa,"redis.conf")}function Pv(t){return w.rm((0,Ct.join)(t,"redis",Fa),{recursive:!0,force:!0})}function Ov(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var Da=require("node:fs/promises"),Fa=require("node:path"),$v=require("node:timers/promises");var VP=3e3;async function dr({local:t,agentPort:e}){return om({host:t,port:e,path:"/status?refresh",timeout:VP})}var An=require("node:path");var La=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(De+Cr)),this.checksum=
-    Pv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Cr).toString("latin1")),n=e?this.last.subarray(
-    0,-Cr):this.last;if(n.at(-De-1)!==se.end&&!e)throw new V("the dump is truncated");qP(n.subarray(-De),Pv([n.subarray(0,-De)],this.checksum))}};function qP(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var GP=0x95ac9329ac4bc9b5n,Os=8,cr=new Int32Array(Os*256),lr=new Int32Array(
-    Os*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^GP:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<Os*256;t++){
-    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function Ov(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function xv(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Pv(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Os<=o.length;i+=Os){let a=n^Ov(o,i),d=r^Ov(o,i+4);n=xv(lr,a,d),r=xv(cr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var YP=6,KP=255;function*kv(t){let e=YP;for(;e<t.length&&t[e]!==KP;){let{value:n,size:r}=XP(t,e);yield n,e+=r+zP(r)}}function XP(t,e){let n=t[e],r=(o,i)=>({value:t.
+    `).join("")}`}var $a=require("node:fs/promises"),Wa=require("node:path"),Bv=require("node:timers/promises");var QP=3e3;async function dr({local:t,agentPort:e}){return dm({host:t,port:e,path:"/status?refresh",timeout:QP})}var An=require("node:path");var ja=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(De+Lr)),this.checksum=
+    Tv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Lr).toString("latin1")),n=e?this.last.subarray(
+    0,-Lr):this.last;if(n.at(-De-1)!==se.end&&!e)throw new V("the dump is truncated");JP(n.subarray(-De),Tv([n.subarray(0,-De)],this.checksum))}};function JP(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var ZP=0x95ac9329ac4bc9b5n,xs=8,cr=new Int32Array(xs*256),lr=new Int32Array(
+    xs*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^ZP:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<xs*256;t++){
+    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function kv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Iv(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Tv(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+xs<=o.length;i+=xs){let a=n^kv(o,i),d=r^kv(o,i+4);n=Iv(lr,a,d),r=Iv(cr,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var ek=6,tk=255;function*_v(t){let e=ek;for(;e<t.length&&t[e]!==tk;){let{value:n,size:r}=nk(t,e);yield n,e+=r+rk(r)}}function nk(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new V(`invalid listpack element pref\
-    ix ${n}`)}function zP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Vl="vectorset",Tv="Delete or convert the key, or use the source's engine.",Iv="Load the module on the target. In a topology, add it to 'modules'.";function QP(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function JP(t,e,n,r=Tv){return new Lr(`${t.name} cannot hold the key ${QP(e)}: it ${n}. ${r}`,e)}function _v(t,e,n){
-    if(!(t.modules.filter(s=>s===Vl==(e===Vl)).length>0))throw n?JP(t,n,`has the module type ${e}`,e===Vl?Tv:Iv):new Lr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Iv}`)}function*ZP(t,e){let n=yield*t.byte();switch(n){case se.database:return{database:yield*t.length()};case se.expiresMs:return{expiresAt:yield*t.time()};case se.expires:
+    ix ${n}`)}function rk(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Gl="vectorset",Cv="Delete or convert the key, or use the source's engine.",Nv="Load the module on the target. In a topology, add it to 'modules'.";function sk(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function ok(t,e,n,r=Cv){return new Dr(`${t.name} cannot hold the key ${sk(e)}: it ${n}. ${r}`,e)}function Lv(t,e,n){
+    if(!(t.modules.filter(s=>s===Gl==(e===Gl)).length>0))throw n?ok(t,n,`has the module type ${e}`,e===Gl?Cv:Nv):new Dr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${Nv}`)}function*ik(t,e){let n=yield*t.byte();switch(n){case se.database:return{database:yield*t.length()};case se.expiresMs:return{expiresAt:yield*t.time()};case se.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case se.idle:return{idle:yield*t.length()};case se.frequency:return{frequency:yield*t.byte()};case se.function:
     return{library:yield*t.string()};case se.sizes:return yield*Lt(t,2),{};case se.slotInfo:return yield*Lt(t,3),{};case se.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case se.moduleData:{let r=yield*Lv(t);return e&&_v(e,r),yield*Dv(t),{}}default:throw new Un(`opcode ${n}`)}}var Cv=16,ql=8,ek=new Set([O.string,
-    O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*tk(t,e){if(ek.has(e))return yield*t.
-    skipString();if(Xp.includes(e))return yield*rk(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*Gl(t,yield*t.length());case O.hash:
-    return yield*Gl(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Kt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
+    skipString(),{};case se.moduleData:{let r=yield*jv(t);return e&&Lv(e,r),yield*$v(t),{}}default:throw new Un(`opcode ${n}`)}}var Fv=16,Yl=8,ak=new Set([O.string,
+    O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*dk(t,e){if(ak.has(e))return yield*t.
+    skipString();if(Jp.includes(e))return yield*lk(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*Kl(t,yield*t.length());case O.hash:
+    return yield*Kl(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Kt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
     sortedSet:return yield*Kt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case O.listQuicklist2:return yield*Kt(t,function*(){yield*t.length(),yield*t.skipString()});default:
-    throw new Un(`value type ${e}`)}}function*Kt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*Gl(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var nk="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Lv(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>nk[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Dv(t){for(let e=yield*t.length();e!==0;e=
+    throw new Un(`value type ${e}`)}}function*Kt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*Kl(t,e){
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var ck="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*jv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>ck[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*$v(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new V(
-    `invalid tag ${e} in a module's data`)}function*rk(t,e,n){yield*Gl(t,2*(yield*t.length())),yield*Lt(t,3),e>=O.stream2&&(yield*n(O.stream2,Lt(t,5))),yield*Kt(t,()=>sk(
-    t,e,n)),e>=O.stream4&&(yield*n(O.stream4,ok(t)))}function*sk(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=O.stream2&&(yield*n(O.stream2,Lt(t,1))),yield*Kt(t,function*(){
-    yield*t.skip(Cv+ql),yield*t.length()}),yield*Kt(t,function*(){yield*t.skipString(),yield*t.skip(ql),e>=O.stream3&&(yield*n(O.stream3,t.skip(ql))),yield*Nv(t)}),
-    e>=O.stream5&&(yield*n(O.stream5,Nv(t)))}function*Nv(t){let e=yield*t.length();return yield*t.skip(Cv*e),e>0}function*ok(t){yield*Lt(t,2),yield*Kt(t,function*(){
-    yield*t.skipString(),yield*Kt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var ik=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
-    function*ak(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return dk(yield*t.string(),n);let s=yield*t.length();n.count?.(
+    `invalid tag ${e} in a module's data`)}function*lk(t,e,n){yield*Kl(t,2*(yield*t.length())),yield*Lt(t,3),e>=O.stream2&&(yield*n(O.stream2,Lt(t,5))),yield*Kt(t,()=>uk(
+    t,e,n)),e>=O.stream4&&(yield*n(O.stream4,pk(t)))}function*uk(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=O.stream2&&(yield*n(O.stream2,Lt(t,1))),yield*Kt(t,function*(){
+    yield*t.skip(Fv+Yl),yield*t.length()}),yield*Kt(t,function*(){yield*t.skipString(),yield*t.skip(Yl),e>=O.stream3&&(yield*n(O.stream3,t.skip(Yl))),yield*Dv(t)}),
+    e>=O.stream5&&(yield*n(O.stream5,Dv(t)))}function*Dv(t){let e=yield*t.length();return yield*t.skip(Fv*e),e>0}function*pk(t){yield*Lt(t,2),yield*Kt(t,function*(){
+    yield*t.skipString(),yield*Kt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var fk=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
+    function*mk(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return hk(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===O.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===O.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function dk(t,e){let n=[...kv(t)];if(n.length%3!==0)throw new V("a hash has\
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var Yl=class extends Dr{*skipString(){yield*(yield*this.
-    peek())===ck?this.string():super.skipString()}},ck=195;async function Fv(t,e){let n=new Yl,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Gd(yield*n.take(Nr));
-    let a=0;for(let c=yield*n.peek();c!==se.end;c=yield*n.peek())c>=se.lowest?a+=yield*lk(n,c):(yield*uk(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function hk(t,e){let n=[..._v(t)];if(n.length%3!==0)throw new V("a hash has\
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var Xl=class extends Fr{*skipString(){yield*(yield*this.
+    peek())===yk?this.string():super.skipString()}},yk=195;async function Wv(t,e){let n=new Xl,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Kd(yield*n.take(Cr));
+    let a=0;for(let c=yield*n.peek();c!==se.end;c=yield*n.peek())c>=se.lowest?a+=yield*gk(n,c):(yield*Sk(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>De)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===De}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
-    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Un))throw a;return s}}function*lk(t,e){if(e!==se.sizes)return yield*ZP(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*uk(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*Lv(t),yield*Dv(t)):
-    ik.includes(n)?yield*ak(t,n,{field:()=>{}}):yield*tk(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var pk=25;async function Kl(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Fe(t,"",e),c=await fk(r),l=hk(t.path,s,n||e===void 0),
-    u=[...i===void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The fil\
-    es do not show how up to date they are."],p=Fn({base:fn,increments:[mn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.
-    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await Z((0,An.join)(f,fn),jv(c)),await Z((0,An.join)(f,mn),jv(l)),await Z(
-    (0,An.join)(f,Se),p)}}}async function*jv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function fk(t){if(t===void 0)return{pieces:Vd(),
-    report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,An.basename)(t),{size:n}=await w.stat(t);if(await mk(t,n))return{pieces:[
-    {path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await Js(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Fv(
-    r,n);if(o===0)return{pieces:Vd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(se.end),Buffer.alloc(De)]),c=a?`all ${o} keys are readable.\
+    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Un))throw a;return s}}function*gk(t,e){if(e!==se.sizes)return yield*ik(t),0;yield*t.skip(1);
+    let n=yield*t.length();return yield*t.length(),n}function*Sk(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*jv(t),yield*$v(t)):
+    fk.includes(n)?yield*mk(t,n,{field:()=>{}}):yield*dk(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}var vk=25;async function zl(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Fe(t,"",e),c=await wk(r),u=Rk(t.path,s,n||e===void 0),
+    l=[...i===void 0?[]:[`Damage: ${i}.`],...c.report,...u.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The fil\
+    es do not show how up to date they are."],p=Fn({base:fn,increments:[mn]});return{report:l,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(u.
+    unreadableBytes??0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,async write(f){await Z((0,An.join)(f,fn),Uv(c)),await Z((0,An.join)(f,mn),Uv(u)),await Z(
+    (0,An.join)(f,Se),p)}}}async function*Uv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:it(e.path,e)}async function wk(t){if(t===void 0)return{pieces:Gd(),
+    report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,An.basename)(t),{size:n}=await w.stat(t);if(await bk(t,n))return{pieces:[
+    {path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=it(t,{start:0,end:await eo(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Wv(
+    r,n);if(o===0)return{pieces:Gd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(se.end),Buffer.alloc(De)]),c=a?`all ${o} keys are readable.\
      ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,
-    l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+pk)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}async function mk(t,e){let n=new La(
-    Buffer.alloc(De));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;throw r}}function hk(t,e,n){let r=[],
-    s=[],o=!1,i=0;for(let{name:a,size:d,readable:c,hasGap:l,isAltered:u,lostBytes:p,end:f}of e){let m=(0,An.join)(t,a),y=n?c.slice(0,1):c,S=o?[]:y.filter(v=>v.start<
-    v.end);for(let v of S)r.push(...v.start>0?[jp]:[],{path:m,...v});let b=Math.max(d,f+p),A=[{end:0},...S].map((v,E)=>({start:v.end,end:S[E]?.start??b})).filter(v=>v.
-    start<v.end&&v.end-v.start!==bo.length);i+=A.reduce((v,E)=>v+E.end-E.start,0);for(let v of A)s.push(`${a}: MISSING: the writes in bytes ${v.start} to ${v.end} o\
-    f ${b}.`);u&&!l?s.push(`${a}: ALTERED: the checksum does not match, so at least one write is wrong.`):A.length===0&&s.push(`${a}: intact.`),o||=n&&A.length>0}return{
-    pieces:r,report:s,unreadableBytes:i}}var yk=1.5,xs=100,gk=3e3;async function Ue(t){let{known:e,memory:n,...r}=Wi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+    u=Math.max(n-s-d.length,Math.round((i-o)*(s/o+vk)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:u}}async function bk(t,e){let n=new ja(
+    Buffer.alloc(De));for await(let r of it(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;throw r}}function Rk(t,e,n){let r=[],
+    s=[],o=!1,i=0;for(let{name:a,size:d,readable:c,hasGap:u,isAltered:l,lostBytes:p,end:f}of e){let m=(0,An.join)(t,a),y=n?c.slice(0,1):c,S=o?[]:y.filter(v=>v.start<
+    v.end);for(let v of S)r.push(...v.start>0?[Up]:[],{path:m,...v});let b=Math.max(d,f+p),A=[{end:0},...S].map((v,E)=>({start:v.end,end:S[E]?.start??b})).filter(v=>v.
+    start<v.end&&v.end-v.start!==Ao.length);i+=A.reduce((v,E)=>v+E.end-E.start,0);for(let v of A)s.push(`${a}: MISSING: the writes in bytes ${v.start} to ${v.end} o\
+    f ${b}.`);l&&!u?s.push(`${a}: ALTERED: the checksum does not match, so at least one write is wrong.`):A.length===0&&s.push(`${a}: intact.`),o||=n&&A.length>0}return{
+    pieces:r,report:s,unreadableBytes:i}}var Ek=1.5,Ps=100,Ak=3e3;async function Ue(t){let{known:e,memory:n,...r}=Hi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
-    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Wv(t,e){let n=await Ue(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<gk;s+=xs)await(0,$v.setTimeout)(xs),n=await Ue(t);return n}async function ja(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=Sk(
-    t,e)??await vk(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Fa.join)(t.dataDir,"redis"),l=(await Xn(c)).map(async({name:p})=>({name:p,
-    bytes:await es(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:Gs(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
-    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function Sk({ordinal:t},{known:e,
+    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Hv(t,e){let n=await Ue(t),r=({info:s})=>s?.linkUp&&
+    s.offset<e;for(let s=0;r(n)&&s<Ak;s+=Ps)await(0,Bv.setTimeout)(Ps),n=await Ue(t);return n}async function Ua(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=Mk(
+    t,e)??await Ok(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Wa.join)(t.dataDir,"redis"),u=(await Xn(c)).map(async({name:p})=>({name:p,
+    bytes:await ts(c,[p])})),l=s?.term.isWritable?"master":"head";return{state:Ks(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?l:r.server.state===
+    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(u)}}function Mk({ordinal:t},{known:e,
     own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??tn(s,t,{run:o.run,info:r})??
-    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function vk(t,{
-    known:{epochRecord:e},own:n,info:r},s){let o=await Bv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await wk(t.dataDir,
-    a),u={file:c,received:l,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
+    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function Ok(t,{
+    known:{epochRecord:e},own:n,info:r},s){let o=await qv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,u=await xk(t.dataDir,
+    a),l={file:c,received:u,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,l).received:u,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
     !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,b=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
     c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Vt(t.dataDir)?.id,
-    forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await bk(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
-    ...b?["MISSING: the writes at the end of a file."]:[],...Uv(d)]}}async function wk(t,e){if(!$r(t))return;let n=await Fe(e,""),r=n.increments.map(s=>s.hasGap?{...s,
-    end:s.size}:s);return xo(t,{...n,increments:r})}function Uv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function Bv({dataDir:t,persistent:e,
-    snapshots:n},{stopsAtDamage:r}){let s=new Vn(t,e,n),o=Vt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await ue(t):s.damagedSource();return a&&{data:i,source:a,
-    plan:await Kl(a,Hv(t),r)}}function Hv(t){let{id:e,writer:n}=Vt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function $a(t,e){let{dataDir:n}=t;
-    if(e.copy!==void 0)return Kl(await cf(n,e.copy),Hv(n),e.stopsAtDamage);let r=await Bv(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
-    async function bk({format:t,path:e}){let n=t==="snapshot"?void 0:(await vt(e)).increments.at(-1);return(await(0,Da.stat)((0,Fa.join)(e,n??""))).mtime.toISOString()}
-    async function Vv(t,e){let n=await $a(t,e),r=await(0,Da.readFile)((0,Fa.join)(t.configDir,"redis.conf"),"utf8"),s=await Av(t,r,n),{known:o,info:i,workload:a}=await Ue(
-    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-yk*(a?.usedMemory??t.memory);return{
-    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Uv(n)}}var Ha=require("node:fs"),Xv=require("node:path"),Ql=require("node:timers/promises");var Yv=require("node:timers/promises");var Wa=require("node:crypto");function Ua(t,e){return(0,Wa.createHmac)("sha256",e).update(t).digest("hex")}function qv(t,e,n){return Ua(`switchover ${t} ${e}`,n)}
-    function Xl(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Wa.timingSafeEqual)(n,r)}var Rk=1e4;async function Ba(t,...e){let n=await Ye(t,e,Rk);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ie(n)}`)}
-    async function Ps(t){return Tu(String(await Ba(t,"INFO")))}var ZG=64*1024;var sY=2**20;var Gv=100,Ek=6e4;async function Kv(t){let e=await Ps(t);await wa(()=>Ba(t,"BGSAVE"),{delayMs:Gv,timeoutMs:Ek});let n=await Ps(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ps(
+    forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await Pk(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
+    ...b?["MISSING: the writes at the end of a file."]:[],...Vv(d)]}}async function xk(t,e){if(!Wr(t))return;let n=await Fe(e,""),r=n.increments.map(s=>s.hasGap?{...s,
+    end:s.size}:s);return Io(t,{...n,increments:r})}function Vv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function qv({dataDir:t,persistent:e,
+    snapshots:n},{stopsAtDamage:r}){let s=new Vn(t,e,n),o=Vt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await le(t):s.damagedSource();return a&&{data:i,source:a,
+    plan:await zl(a,Gv(t),r)}}function Gv(t){let{id:e,writer:n}=Vt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function Ba(t,e){let{dataDir:n}=t;
+    if(e.copy!==void 0)return zl(await pf(n,e.copy),Gv(n),e.stopsAtDamage);let r=await qv(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
+    async function Pk({format:t,path:e}){let n=t==="snapshot"?void 0:(await vt(e)).increments.at(-1);return(await(0,$a.stat)((0,Wa.join)(e,n??""))).mtime.toISOString()}
+    async function Yv(t,e){let n=await Ba(t,e),r=await(0,$a.readFile)((0,Wa.join)(t.configDir,"redis.conf"),"utf8"),s=await xv(t,r,n),{known:o,info:i,workload:a}=await Ue(
+    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-Ek*(a?.usedMemory??t.memory);return{
+    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Vv(n)}}var Ga=require("node:fs"),Jv=require("node:path"),Zl=require("node:timers/promises");var zv=require("node:timers/promises");var Ha=require("node:crypto");function Va(t,e){return(0,Ha.createHmac)("sha256",e).update(t).digest("hex")}function Kv(t,e,n){return Va(`switchover ${t} ${e}`,n)}
+    function Ql(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Ha.timingSafeEqual)(n,r)}var kk=1e4;async function qa(t,...e){let n=await Ye(t,e,kk);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ie(n)}`)}
 immutable: true
 ---
 apiVersion: v1
@@ -2170,218 +2171,219 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-80ed3ea6
+  name: cache-agent-cf64ec96
 data:
   agent.cjs.part3: |
-    t))await(0,Yv.setTimeout)(Gv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var zv=3e4,zl="another recovery is running on this server.";function we(t){return new Error(`Nothing was done, because ${t}`)}async function Qv(t,e,n){let r=await Ue(
-    t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await ja(t,r,n);if(d!==e)throw we("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(Mk(r)||o.server.state!=="waiting"))throw we("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Br(s,ks(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await $a(t,n):void 0;return Zv(t,r,u,!c)}async function Jv(t,e){if(!t.persistent)
-    throw we("a topology without persistence cannot keep its current data.");let n=await Ue(t),r=await $a(t,e);if(t.snapshots&&n.info?.keys&&!await Kv(_a(t,"redis",
-    "agent")))throw we("the server could not save its current data. Free space on its volume.");return Zv(t,n,r,!1)}async function Zv(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,Ha.existsSync)($e(s));if(i())throw we(zl);e.own?.server==="recovering"?await Jl(t):await tw(t,e);let a=Math.max(0,...ks(e).map(({term:c})=>c.epoch));await(n?
-    Ak(t,n,a):Io(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Pf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw we(zl);if(e.isWritable)return a;if(await iw(t,({own:c})=>c?.hasOverride||!i()),!i())throw we("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function Ak(t,e,n){return bf(t.dataDir,async r=>{if(await e.write(r),ew(await Ue(t),n)!==void 0)throw we("a master was elected i\
-    n the meantime. Run the command again.");if((0,Ha.existsSync)($e(t.runDir)))throw we(zl)})}function ew(t,e){return ks(t).map(({term:r})=>r).find(r=>r.isWritable&&
-    r.epoch>e&&r.master!==void 0)?.master}function Mk(t){return ks(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function ks({own:t,peers:e}){return t?[t,...e.filter(
-    n=>bt(n,t.term.lineage))]:[]}async function tw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await av(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
+    async function ks(t){return Nu(String(await qa(t,"INFO")))}var oY=64*1024;var lY=2**20;var Xv=100,Ik=6e4;async function Qv(t){let e=await ks(t);await Ea(()=>qa(t,"BGSAVE"),{delayMs:Xv,timeoutMs:Ik});let n=await ks(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await ks(
+    t))await(0,zv.setTimeout)(Xv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var Zv=3e4,Jl="another recovery is running on this server.";function we(t){return new Error(`Nothing was done, because ${t}`)}async function ew(t,e,n){let r=await Ue(
+    t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Ua(t,r,n);if(d!==e)throw we("the data or the set of running pods has changed. Run the com\
+    mand again.");if(i&&!a&&(_k(r)||o.server.state!=="waiting"))throw we("this server is not waiting for a master. Run 'cdkrs status'.");let u=!c&&s&&Hr(s,Is(r).slice(
+    1),!0);if(u)throw new Error(`Nothing was done. ${u}`);let l=c?.damage==="inside"?await Ba(t,n):void 0;return nw(t,r,l,!c)}async function tw(t,e){if(!t.persistent)
+    throw we("a topology without persistence cannot keep its current data.");let n=await Ue(t),r=await Ba(t,e);if(t.snapshots&&n.info?.keys&&!await Qv(La(t,"redis",
+    "agent")))throw we("the server could not save its current data. Free space on its volume.");return nw(t,n,r,!1)}async function nw(t,e,n,r){let{runDir:s,dataDir:o}=t,
+    i=()=>(0,Ga.existsSync)($e(s));if(i())throw we(Jl);e.own?.server==="recovering"?await eu(t):await sw(t,e);let a=Math.max(0,...Is(e).map(({term:c})=>c.epoch));await(n?
+    Tk(t,n,a):No(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Tf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
+    void 0}))throw we(Jl);if(e.isWritable)return a;if(await cw(t,({own:c})=>c?.hasOverride||!i()),!i())throw we("the data or the set of running pods has changed. Ru\
+    n the command again.");return a}function Tk(t,e,n){return Af(t.dataDir,async r=>{if(await e.write(r),rw(await Ue(t),n)!==void 0)throw we("a master was elected i\
+    n the meantime. Run the command again.");if((0,Ga.existsSync)($e(t.runDir)))throw we(Jl)})}function rw(t,e){return Is(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    r.epoch>e&&r.master!==void 0)?.master}function _k(t){return Is(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Is({own:t,peers:e}){return t?[t,...e.filter(
+    n=>bt(n,t.term.lineage))]:[]}async function sw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await lv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw we(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function nw(t){(await Ue(t)).incarnation?.phase==="receiving"&&q($e(t.runDir))}async function rw(t,e,n){let r=performance.now()+(n?0:zv);for(let s=!0;s;await(0,Ql.setTimeout)(
-    xs)){s=(0,Ha.existsSync)($e(t.runDir))||performance.now()<r;let o=await Ue(t),i=ew(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
-    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function sw(t,e){let n=await Ue(t),{phase:r,attached:s,
-    load:o}=n.incarnation??{},i=ks(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw we("the topology is changing its head or its phas\
+    umes.`)}async function ow(t){(await Ue(t)).incarnation?.phase==="receiving"&&q($e(t.runDir))}async function iw(t,e,n){let r=performance.now()+(n?0:Zv);for(let s=!0;s;await(0,Zl.setTimeout)(
+    Ps)){s=(0,Ga.existsSync)($e(t.runDir))||performance.now()<r;let o=await Ue(t),i=rw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function aw(t,e){let n=await Ue(t),{phase:r,attached:s,
+    load:o}=n.incarnation??{},i=Is(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw we("the topology is changing its head or its phas\
     e. Run the command again.");if(s)throw we("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
     it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw we(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await tw(t,n),await ow(t,({incarnation:a})=>a?.phase!=="receiving")}async function Jl(t){let e=({own:n})=>n?.server!=="recovering";if(e(
-    await Ue(t)))throw we("this pod is not waiting for the other agents' reports.");await ow(t,e)}async function ow(t,e){let n=(0,Xv.join)(t.runDir,"promote");G(n,""),
-    await iw(t,e).finally(()=>q(n))}async function iw(t,e){let n=performance.now()+zv;for(;!e(await Ue(t));){if(performance.now()>n)throw we("the agent has not acce\
-    pted the request. See its log.");await(0,Ql.setTimeout)(xs)}}async function dw(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>ja(t,await Wv(t,Number(
-    r??0)),s),"prepare-count":()=>Vv(t,{...s,copy:r}),"end-count":()=>Mv(t.dataDir),choose:()=>Qv(t,`${r}`,s),restore:()=>Jv(t,{...s,copy:`${r}`}),withdraw:()=>nw(t),
-    result:()=>rw(t,Number(r),e.includes("--chosen")),"end-import":()=>sw(t,e.includes("--incomplete")),admit:()=>Jl(t),delete:()=>Ok(t,`${r}`)};if(!Object.hasOwn(o,
-    n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??{}}async function Ok({dataDir:t},e){if(!(await Xn((0,aw.join)(
-    t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await At(t,e)}var lw=require("node:crypto"),uw=require("node:path"),pw=require("node:timers/promises");async function fw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,lw.randomUUID)(),
-    o=(0,uw.join)(t.runDir,$s);if(!Ws(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,pw.setTimeout)(250);let d=(await dr(t).then(Wi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    o use the partial data.`)}await sw(t,n),await dw(t,({incarnation:a})=>a?.phase!=="receiving")}async function eu(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    await Ue(t)))throw we("this pod is not waiting for the other agents' reports.");await dw(t,e)}async function dw(t,e){let n=(0,Jv.join)(t.runDir,"promote");G(n,""),
+    await cw(t,e).finally(()=>q(n))}async function cw(t,e){let n=performance.now()+Zv;for(;!e(await Ue(t));){if(performance.now()>n)throw we("the agent has not acce\
+    pted the request. See its log.");await(0,Zl.setTimeout)(Ps)}}async function uw(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ua(t,await Hv(t,Number(
+    r??0)),s),"prepare-count":()=>Yv(t,{...s,copy:r}),"end-count":()=>Pv(t.dataDir),choose:()=>ew(t,`${r}`,s),restore:()=>tw(t,{...s,copy:`${r}`}),withdraw:()=>ow(t),
+    result:()=>iw(t,Number(r),e.includes("--chosen")),"end-import":()=>aw(t,e.includes("--incomplete")),admit:()=>eu(t),delete:()=>Nk(t,`${r}`)};if(!Object.hasOwn(o,
+    n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??{}}async function Nk({dataDir:t},e){if(!(await Xn((0,lw.join)(
+    t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await At(t,e)}var fw=require("node:crypto"),mw=require("node:path"),hw=require("node:timers/promises");async function yw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,fw.randomUUID)(),
+    o=(0,mw.join)(t.runDir,Ws);if(!Us(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,hw.setTimeout)(250);let d=(await dr(t).then(Hi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&_(o)?.includes(s))return q(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
-    esult within ${4e4/1e3} s. It may have been restarted.`)}var Va=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    esult within ${4e4/1e3} s. It may have been restarted.`)}var Ya=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function mw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...uu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Gs(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Zl=require("node:timers/promises");function hw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var Pk=32,kk=hw("agent",process.stderr);function xe(t){kk({event:t.name,...t.fields,message:yp(t)})}var qa=class{constructor(e,n=xe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    e}};function gw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...fu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Ks(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var tu=require("node:timers/promises");function Sw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var Lk=32,Dk=Sw("agent",process.stderr);function xe(t){Dk({event:t.name,...t.fields,message:Sp(t)})}var Ka=class{constructor(e,n=xe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
-    aa)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>Pk&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var yw=500;async function gw(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:eu(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function eu(t,e,n,r){
-    if(e===void 0)return nt.none();for(;;){let s=Ge(e),o=nt.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",Vu):r.set("agent",`password: ${s.fault}`,
-    "error"),await(0,Zl.setTimeout)(yw)}}async function Sw(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=er(n.dir,Jn(t,n));if(o)
-    return t.exporter!==void 0&&kt(t)&&!oy(o,s)&&xe(W(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new yi({tls:n,runDir:r,
-    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Zl.setTimeout)(yw)}}var xw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Be(t,e,n){return{...$(t,e,n),type:"counter"}}function tu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${Ik(a)} ${d}`)]).join(`
+    la)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>Lk&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var vw=500;async function ww(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:nu(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function nu(t,e,n,r){
+    if(e===void 0)return rt.none();for(;;){let s=Ge(e),o=rt.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",Gu):r.set("agent",`password: ${s.fault}`,
+    "error"),await(0,tu.setTimeout)(vw)}}async function bw(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=er(n.dir,Jn(t,n));if(o)
+    return t.exporter!==void 0&&kt(t)&&!dy(o,s)&&xe(W(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new vi({tls:n,runDir:r,
+    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,tu.setTimeout)(vw)}}var Iw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Be(t,e,n){return{...$(t,e,n),type:"counter"}}function ru(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${Fk(a)} ${d}`)]).join(`
     `)}
-    `}function Xt(t){return t?1:0}function Ik(t){let e=Object.entries(t).map(([n,r])=>`${n}="${Tk(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function Tk(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function vw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-me);return tu("redis_sentinel_agent_",[bw(),Rw(o),...o.workload?
-    Nk(o.workload):[],...e.plan.hasServer?Ck(t):[],..._k(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
+    `}function Xt(t){return t?1:0}function Fk(t){let e=Object.entries(t).map(([n,r])=>`${n}="${jk(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function jk(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Rw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-fe);return ru("redis_sentinel_agent_",[Aw(),Mw(o),...o.workload?
+    Wk(o.workload):[],...e.plan.hasServer?Uk(t):[],...$k(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),$("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Ew(Dk(t)),$("last_switchover_seconds","How long writes were\
-     paused in the last switchover.",Ga(n.switchover.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
+    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Ow(Hk(t)),$("last_switchover_seconds","How long writes were\
+     paused in the last switchover.",Xa(n.switchover.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),$("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
-    lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",Ga(n.failover.
+    lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",Xa(n.failover.
     lastCrashMs)),Be("stalls_total","Number of times that the agent process was stalled.",s.stalls),Be("stalled_seconds_total","Total time that the agent was stalle\
     d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Be(
-    "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),$("certificate_expires_timest\
+    "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,u])=>[{decision:c},u])),$("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),$("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function ww(t,e,n){return tu("redis_sentinel_agent_",[bw(),Rw(t),...Ew([...e].map(Aw(n)))])}function bw(){return $("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function _k(t){return[$("phase","1 for the topology's current phase (such as ac\
-    tive), otherwise 0. Read from this pod's volume.",Bo.map(e=>[{phase:e},Xt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Xt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Rw(t){let e=new Map(Sn(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",Sc.map(n=>[{type:n,reason:e.get(n)??""},Xt(e.has(n))]))}function Nk({usedMemory:t,
+    memoryUsage.rss())])}function Ew(t,e,n){return ru("redis_sentinel_agent_",[Aw(),Mw(t),...Ow([...e].map(xw(n)))])}function Aw(){return $("build_info","Always 1. \
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function $k(t){return[$("phase","1 for the topology's current phase (such as ac\
+    tive), otherwise 0. Read from this pod's volume.",qo.map(e=>[{phase:e},Xt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Xt(
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Mw(t){let e=new Map(Sn(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
+    ion in the type label is true for this pod. If so, the reason label names the cause.",wc.map(n=>[{type:n,reason:e.get(n)??""},Xt(e.has(n))]))}function Wk({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[$("server_memory_used_bytes","Memory that counts towards maxmemory.",t),$("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),$("server_clients","Number of connections that count towards maxclients.",n),Be("server_commands_total","Number of commands that the serv\
     er has executed.",r.commands),Be("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Be("server_cpu_seconds_total","CPU time of th\
     e server's main thread.",r.cpuSeconds),Be("server_errors_total","Number of error replies.",r.errors),Be("server_evicted_keys_total","Number of keys evicted beca\
     use of maxmemory.",r.evictedKeys),Be("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",Qo.map(s=>[{limit:s},r[s]]))]}function Ck({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=k(C(t),s-me);
+    exceeded.",ei.map(s=>[{limit:s},r[s]]))]}function Uk({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=k(C(t),s-fe);
     return[$("server_up","Whether the server of this pod replies.",Xt(d!==void 0)),$("server_role","1 if this pod's server has the role in the role label, otherwise\
      0.",[[{role:"master"},Xt(d?.role==="master")],[{role:"replica"},Xt(d?.role==="replica")]]),$("server_master_since_timestamp_seconds","Unix time at which this a\
-    gent first observed the server of this pod as master.",Ga(n.masterSince)),$("server_link_up","Whether the replica is connected to its master.",Xt(d?.role==="rep\
-    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...Lk(e.lag,d),Be("server_unresponsive_total","Number of times that\
+    gent first observed the server of this pod as master.",Xa(n.masterSince)),$("server_link_up","Whether the replica is connected to its master.",Xt(d?.role==="rep\
+    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...Bk(e.lag,d),Be("server_unresponsive_total","Number of times that\
      the server was unresponsive for at least half a second.",n.silences),$("server_longest_unresponsive_seconds","The longest period for which the server was unres\
-    ponsive.",n.longestSilenceMs/1e3),$("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",Ga(i)),
+    ponsive.",n.longestSilenceMs/1e3),$("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",Xa(i)),
     $("server_memory_limit_bytes","Memory limit of the server container.",a?.limit),$("volume_size_bytes","Size of the data volume.",o?.size),$("volume_available_by\
-    tes","Free space on the data volume.",o?.available)]}function Lk(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
+    tes","Free space on the data volume.",o?.available)]}function Bk(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[$("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),$("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),$("replica_behind_bytes","Bytes of the replication\
-     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function Ew(t){return[$("waiting","1 for each component of this pod that \
+     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function Ow(t){return[$("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),$("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function Dk({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Aw(n))}function Aw(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Ga(t){return t===void 0?void 0:t/1e3}function Mw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return Fk(t,e);if(t==="sentinel")return On(Wk(e,r));let o=On($k(e,r));
-    if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?Uk(e,n,r):Bk(e,n,r)}function Fk(t,e){let{plan:n,servers:r}=e;
-    if(t==="sentinel"||t==="replica"&&jk(e))return;if(t!=="redis")return Pa;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:On(`the server does n\
-    ot reply (${s})`)}function jk(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
-    !1:!n.loading&&(yo(n)||ct(t))}function $k({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
-    "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>me)return`the server has not replied for ${Math.round((n-o)/
+    t reset it.",t)]}function Hk({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(xw(n))}function xw(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Xa(t){return t===void 0?void 0:t/1e3}function Pw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return Vk(t,e);if(t==="sentinel")return On(Yk(e,r));let o=On(Gk(e,r));
+    if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?Kk(e,n,r):Xk(e,n,r)}function Vk(t,e){let{plan:n,servers:r}=e;
+    if(t==="sentinel"||t==="replica"&&qk(e))return;if(t!=="redis")return Ta;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:On(`the server does n\
+    ot reply (${s})`)}function qk(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
+    !1:!n.loading&&(vo(n)||lt(t))}function Gk({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
+    "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>fe)return`the server has not replied for ${Math.round((n-o)/
     1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving \
-    a full sync":void 0:`the replica has no link to its master ${s.master}`}function Wk({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
-    s pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>me?`the Sentinel has no\
-    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function Uk(t,e,n){let{plan:r}=t;if(t.servers.get(r.
-    me)?.info?.role!=="master")return Mn("the server is a replica");if(e.saved.fenced)return Mn("the master is isolated, and its writes are paused");if(ms(e.switchover))
-    return Mn("a switchover is in progress");if(e.member.isDeposed)return Mn("another master is being elected");let s=L(t,n-me),o=x(r.sentinels.length);if(s.answered<
+    a full sync":void 0:`the replica has no link to its master ${s.master}`}function Yk({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
+    s pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>fe?`the Sentinel has no\
+    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function Kk(t,e,n){let{plan:r}=t;if(t.servers.get(r.
+    me)?.info?.role!=="master")return Mn("the server is a replica");if(e.saved.fenced)return Mn("the master is isolated, and its writes are paused");if(hs(e.switchover))
+    return Mn("a switchover is in progress");if(e.member.isDeposed)return Mn("another master is being elected");let s=L(t,n-fe),o=x(r.sentinels.length);if(s.answered<
     o)return On(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return On("the Sentinels report two masters");
     if(s.master!==r.me)return Mn(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return On(`only ${s.votes} of ${r.sentinels.length} Sentinels report\
-     this server as master`)}function Bk(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Mn("the server is the master");if(e.member.report?.
-    replication?.lagging.includes(r.ordinal))return Mn("the lag exceeds maxLag");let o=L(t,n-me).master;return o===s.master?void 0:On(`the replica replicates from ${s.
-    master}, but the Sentinels report ${o} as master`)}function Mn(t){return{reason:t,certain:!0}}function On(t){return t===void 0?void 0:{reason:t,certain:!1}}var Hk=3e4,Vk={reason:"the pod does not accept clients yet",certain:!1};function Pw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
-    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>Hk?`no decision for ${Math.round(l/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Mw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
-    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?Vk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,xw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
-    if(!c)return ww({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Ow(c,r),unmet:l};return vw({observed:u,memory:p,decision:f,
-    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:$i,conditions:Sn({unmet:l}),
+     this server as master`)}function Xk(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Mn("the server is the master");if(e.member.report?.
+    replication?.lagging.includes(r.ordinal))return Mn("the lag exceeds maxLag");let o=L(t,n-fe).master;return o===s.master?void 0:On(`the replica replicates from ${s.
+    master}, but the Sentinels report ${o} as master`)}function Mn(t){return{reason:t,certain:!0}}function On(t){return t===void 0?void 0:{reason:t,certain:!1}}var zk=3e4,Qk={reason:"the pod does not accept clients yet",certain:!1};function Tw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),u=c?t.realNow()-c.decidedAt:0;return u>zk?`no decision for ${Math.round(u/1e3)} s`:
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let u=a();if(!u)return{reason:d(),certain:!1};let l=Pw(c,u.observed,u.memory,t.now());if(c==="sentinel"&&!M(
+    u.observed))return l;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return l??(p?.isOpen===!1?Qk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Iw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:u}=s;
+    if(!c)return Ew({unmet:u},e.reasons,t.realNow());let{observed:l,memory:p,decision:f,counters:m}=c,y={...kw(c,r),unmet:u};return Rw({observed:l,memory:p,decision:f,
+    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:u,isTestingSentinel:l}=s;if(!c)return{version:Bi,conditions:Sn({unmet:u}),
     waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:b}=m??{},A=c.tasks.passwordRotations.map(E=>E.status.text).join("; ")||"no passwor\
-    d",v={...Ow(c,r),unmet:l};return{version:$i,conditions:Sn(v),isTestingSentinel:u,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
+    d",v={...kw(c,r),unmet:u};return{version:Bi,conditions:Sn(v),isTestingSentinel:l,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:N})=>({ordinal:E,lagMs:Math.round(N)})),isSwitchingOver:f.
-    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:ws(f),why:{...Object.fromEntries(
+    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:bs(f),why:{...Object.fromEntries(
     y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&
     {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),
-    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var qk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Ow(t,e){
-    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?qk:void 0),{minReplicas:u}=n.
-    plan;return{master:i?.role==="master"?{replicasInSync:Yk(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Gk(n,r):void 0,
+    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Jk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function kw(t,e){
+    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,u=o.workload?.refusal??(n.isGatewayDown?Jk:void 0),{minReplicas:l}=n.
+    plan;return{master:i?.role==="master"?{replicasInSync:eI(n,i),minReplicas:l,refusal:u}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Zk(n,r):void 0,
     workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
     ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
     fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
-    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Gk(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
-    ({isLagging:r})=>r),limitMs:ls(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Uy(t,e),failoverObstacle:zc(t,e)}}function Yk({plan:t},{replicas:e}){return e.
-    filter(({online:n,lagMs:r})=>n&&r<=ls(t)).length}function kw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var Kk=200,Xk=Zn+100;function Iw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>Jk(d,n.incarnation(),r),i=({request:d})=>tI(d,n.switchover()),a=()=>({
-    status:200,body:cy(n.status()),contentType:"application/json"});return nm({port:t,host:Dt(e),certificate:s,signedPost:{[Ht]:o,[fg]:i},get:{[Ht]:o,"/livez":()=>qo(
-    n.livez()),"/startedz":()=>qo(n.startedz()),"/readyz":d=>zk(d,n),"/metrics":()=>n.refresh(Kk).then(()=>rm(n.metrics())),"/status":({query:d})=>d.has("refresh")?
-    n.refresh(Xk).then(a):a()}})}function zk({query:t},e){let n=Ll.find(r=>r===t.get("of"));return n?qo(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Ll.
-    join(", ")}, got '${t.get("of")??""}'`}}var Qk=2e3;async function Jk({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
-    pected its volume yet."};if(t.method==="POST")return Zk(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,Qk,t.socket),
-    Go(s.status)}async function Zk(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>qr)return{status:413,body:`The request body must not exceed ${qr}\
-     bytes.`};try{let{text:r,value:s}=await Kr(t);if(!eI(r,String(t.headers[Uo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
-     topology's password."};let o=um(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Go(i),status:409}:{...Go(i),status:i.phase==="promoting"?
-    202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function eI(t,e,{used:n="",accepted:r=n}){return[n,r].some(s=>Xl(e,Ua(t,s)))}async function tI(t,e){
-    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Kr(t);return nI(n,String(t.headers[Uo]),e)?Ws(e.settings.runDir,id(r))?{status:202,
+    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Zk(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
+    ({isLagging:r})=>r),limitMs:us(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Vy(t,e),failoverObstacle:Jc(t,e)}}function eI({plan:t},{replicas:e}){return e.
+    filter(({online:n,lagMs:r})=>n&&r<=us(t)).length}function _w(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var tI=200,nI=Zn+100;function Nw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>oI(d,n.incarnation(),r),i=({request:d})=>dI(d,n.switchover()),a=()=>({
+    status:200,body:py(n.status()),contentType:"application/json"});return om({port:t,host:Dt(e),certificate:s,signedPost:{[Ht]:o,[yg]:i},get:{[Ht]:o,"/livez":()=>Ko(
+    n.livez()),"/startedz":()=>Ko(n.startedz()),"/readyz":d=>rI(d,n),"/metrics":()=>n.refresh(tI).then(()=>im(n.metrics())),"/status":({query:d})=>d.has("refresh")?
+    n.refresh(nI).then(a):a()}})}function rI({query:t},e){let n=Fl.find(r=>r===t.get("of"));return n?Ko(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Fl.
+    join(", ")}, got '${t.get("of")??""}'`}}var sI=2e3;async function oI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
+    pected its volume yet."};if(t.method==="POST")return iI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,sI,t.socket),
+    Xo(s.status)}async function iI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Gr)return{status:413,body:`The request body must not exceed ${Gr}\
+     bytes.`};try{let{text:r,value:s}=await Xr(t);if(!aI(r,String(t.headers[Vo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
+     topology's password."};let o=mm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Xo(i),status:409}:{...Xo(i),status:i.phase==="promoting"?
+    202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function aI(t,e,{used:n="",accepted:r=n}){return[n,r].some(s=>Ql(e,Va(t,s)))}async function dI(t,e){
+    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Xr(t);return cI(n,String(t.headers[Vo]),e)?Us(e.settings.runDir,cd(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
-     the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function nI(t,e,{
-    settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[rt(o),rt(i),...d].some(l=>Xl(
-    e,qv(n.topology,t,l)))}var Ya=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=kw(),i=()=>e()&&o();this.checks.
-    add(i),r.once("close",o),await Ed(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var jw=require("node:fs"),Ts=require("node:path"),Ja=require("node:timers/promises");var rI=50,Tw=2e3,sI=5e3;async function _w(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Ae):[]).
+     the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function cI(t,e,{
+    settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[st(o),st(i),...d].some(u=>Ql(
+    e,Kv(n.topology,t,u)))}var za=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=_w(),i=()=>e()&&o();this.checks.
+    add(i),r.once("close",o),await Od(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var Uw=require("node:fs"),_s=require("node:path"),td=require("node:timers/promises");var lI=50,Cw=2e3,uI=5e3;async function Lw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Ae):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
-    ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=at(
-    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
-    UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||u<rI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ka=class{isIgnored=!1;behind;get isPending(){
-    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Tw?I(n.get(e.nearest),r-
-    Tw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=sI}};var He=require("node:fs/promises"),nu=require("node:path");var oI=["EACCES","EPERM"],iI=["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"];async function Nw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=He.constants;for(let o of[...t,
-    ...e]){let i=await Is((0,He.access)(o,t.includes(o)?n|r|s:n)),a=oI.includes(i)?await(0,He.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}\
-    :${process.getgid?.()}`;return{path:o,owner:`${a.uid}:${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Cw(t){let[e,n]=[(0,nu.join)(t,".link-sourc\
-    e"),(0,nu.join)(t,".link-target")],r=()=>Promise.allSettled([e,n].map(i=>(0,He.rm)(i,{force:!0})));await r();let o=await Is((0,He.writeFile)(e,"",{mode:gt}))===
-    void 0?await Is((0,He.link)(e,n)):void 0;return await r(),iI.includes(o)?o:void 0}function Is(t){return t.then(()=>{},e=>e.code??e.message)}var Qa=require("node:fs/promises"),Lw=require("node:path"),Xa=require("node:timers/promises");var aI=5e3,dI=2.5,cI=10,lI=250,uI=/^(owner|claim) (\S+\/\S+)\n$/,za=class{constructor(e,n,r=aI){this.pod=n;this.pollMs=r;this.path=(0,Lw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
-    let{conflict:e}=this;return e&&performance.now()-e.at<cI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
-    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Xa.setTimeout)(dI*this.pollMs);let r=await this.
+    ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=dt(
+    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,u=[i.sender,0,e,a,d,0].join(","),[l,p,f]=await Promise.all([c(),t(["P\
+    UBLISH","__sentinel__:hello",u]),c()]);if(!Number.isNaN(l+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
+    ssages (${p.message})`};if(!(p.kind!=="reply"||l<lI))return f<l?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Qa=class{isIgnored=!1;behind;get isPending(){
+    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Cw?I(n.get(e.nearest),r-
+    Cw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
+    since>=uI}};var He=require("node:fs/promises"),su=require("node:path");var pI=["EACCES","EPERM"];async function Dw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=He.constants;for(let o of[...t,...e]){let i=await Ts((0,He.access)(o,t.includes(o)?n|
+    r|s:n)),a=pI.includes(i)?await(0,He.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
+    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Fw(t){let[e,n]=[(0,su.join)(t,".link-source"),(0,su.join)(t,".link-target")],r=()=>Promise.allSettled(
+    [e,n].map(i=>(0,He.rm)(i,{force:!0})));await r();let o=await Ts((0,He.writeFile)(e,"",{mode:tt}))===void 0?await Ts((0,He.link)(e,n)):void 0;return await r(),xr(
+    {code:o})?o:void 0}function Ts(t){return t.then(()=>{},e=>e.code??e.message)}var ed=require("node:fs/promises"),jw=require("node:path"),Ja=require("node:timers/promises");var fI=5e3,mI=2.5,hI=10,yI=250,gI=/^(owner|claim) (\S+\/\S+)\n$/,Za=class{constructor(e,n,r=fI){this.pod=n;this.pollMs=r;this.path=(0,jw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    let{conflict:e}=this;return e&&performance.now()-e.at<hI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
+    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Ja.setTimeout)(mI*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
-    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Xa.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=uI.
-    exec(await(0,Qa.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,Xa.setTimeout)(lI).then(()=>this.read())}write(e,n="w"){return Is((0,Qa.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var Dw=1e3,ru=3,pI=200,fI=5e3,mI=["epoch","incarnation.json"],Za=class{constructor(e){this.settings=e;this.owner=new za(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new Ka;found={};owner;isSentinelTested=!1;get unmet(){
+    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Ja.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=gI.
+    exec(await(0,ed.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
+    (0,Ja.setTimeout)(yI).then(()=>this.read())}write(e,n="w"){return Ts((0,ed.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var $w=1e3,ou=3,SI=200,vI=5e3,wI=["epoch","incarnation.json"],nd=class{constructor(e){this.settings=e;this.owner=new Za(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new Qa;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
-    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Ts.join)(this.settings.runDir,
+    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,_s.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Fw(u)}`,"error"),await(0,Ja.setTimeout)(Dw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,Ts.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ts.join)(n,"redis",le)];for(;;){let u=await Nw(d,mI.map(a));if(!u)break;await o(
-    {access:u})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.owner.claim(c);for(;l!==void 0;)await o(
-    {otherOwner:l});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Ee(br(e,n.nearest)),[i,a]=[0,
-    0];for(;i<ru;){let d=this.hasRunFile("sentinel.running")?await _w(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
-    isAccepted===!1&&a===ru&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=ru?await(0,Ja.setTimeout)(fI):await(0,Ja.setTimeout)(this.hasRunFile(
-    "sentinel.running")?pI:Dw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Cw(this.settings.dataDir);e!==
-    void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},xe(W(Fw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.settings;return[...e?[
-    "redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,jw.existsSync)((0,Ts.join)(this.settings.runDir,e))}};function Fw(t){return Sn({unmet:t})[0]?.message.replace(
-    /\.$/,"")??""}var _s=require("node:net");var hI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},yI=22,gI=3e5,SI=4,vI=511,ed=class{constructor(e){this.props=e;this.limits=
-    {...hI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/SI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    hasServer:r,persistent:s}=this.settings,o=async l=>{this.found=l,e.set("agent",`volume: ${Ww(l)}`,"error"),await(0,td.setTimeout)($w)},i=this.parts.some(l=>this.
+    hasRunFile(`${l}.running`)),a=l=>(0,_s.join)(n,l),d=i?[]:[n,...this.parts.map(a),(0,_s.join)(n,"redis",ce)];for(;;){let l=await Dw(d,wI.map(a));if(!l)break;await o(
+    {access:l})}this.found={};let c=l=>e.set("agent",`checking that ${l} no longer uses this volume`),u=i?void 0:await this.owner.claim(c);for(;u!==void 0;)await o(
+    {otherOwner:u});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Ee(br(e,n.nearest)),[i,a]=[0,
+    0];for(;i<ou;){let d=this.hasRunFile("sentinel.running")?await Lw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
+    isAccepted===!1&&a===ou&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=ou?await(0,td.setTimeout)(vI):await(0,td.setTimeout)(this.hasRunFile(
+    "sentinel.running")?SI:$w)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Fw(this.settings.dataDir);e!==
+    void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},xe(W(Ww(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.settings;return[...e?[
+    "redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Uw.existsSync)((0,_s.join)(this.settings.runDir,e))}};function Ww(t){return Sn({unmet:t})[0]?.message.replace(
+    /\.$/,"")??""}var Ns=require("node:net");var bI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},RI=22,EI=3e5,AI=4,MI=511,rd=class{constructor(e){this.props=e;this.limits=
+    {...bI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/AI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,_s.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:gI},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Ns.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:EI},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:vI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:MI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
-    props,r=new su(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
+    props,r=new iu(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
-    close(),await this.tryToOpen())}engineListens(){return this.probing??=wI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function wI({host:t,
-    plain:e}){return new Promise(n=>{let r=(0,_s.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
-    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var su=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
+    close(),await this.tryToOpen())}engineListens(){return this.probing??=OI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function OI({host:t,
+    plain:e}){return new Promise(n=>{let r=(0,Ns.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
+    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var iu=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===yI?s:r,a=(0,_s.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===RI?s:r,a=(0,Ns.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
-    destroySoon()})}};var bI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",Ze;async function RI(t){
-    let e=bu(process.env);if(t.length===0)return EI(e);if(t[0]==="connect"){let n=await iv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ns(()=>fw(e,t.slice(1)));if(t[0]==="recover")return Ns(()=>dw(e,t.slice(1)));if(t[0]==="cli-login")return Ns(
-    async()=>pv(e,t.slice(1)));if(t[0]==="test-password")return Ns(()=>dv(e,(0,$w.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ns(()=>wv(e,Number(t[1])||0));
-    if(t.join(" ")!=="status")throw new Error(`${bI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Ns(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function EI(t){lh(t,xe);let e=new Va,n=new qa(()=>e.realNow()),r=new Ya,s={hasNames:!1},o=[],i=t.hasServer&&t.
-    persistent?new ri(t.dataDir):void 0,a=new Za(t),d=Pw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
-    tlsStore?.secureContext;await Iw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new ka(()=>nv(d.readyz));t.hasServer&&await l.serve(
-    t.rolePort,t.bind);let u=()=>Fh({settings:t,waiting:ur=>n.set("agent",ur)}),p=t.tls&&await u();p&&Wh(t,p),s.hasNames=!0;let f=await eu(t,t.passwordFile,"passwor\
-    ds",n),m=await gw(t,f,n),y=await Sw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let b=ih(t,S),A=mw(t,b),v=NS(t,S,b,Ii(t.runDir)),E=cv(t,y,S),{usersDir:N,
-    passwordsDir:X}=t,P=N===void 0?void 0:new ar(X,N,st(t)),ee=new Ks(t,f,P);await dm(t.dataDir,xe),Ze=new xa({settings:t,plan:A,passwords:f,sentinelPasswords:m,tlsStore:y,
-    endpointOf:E,memberNames:v,accounts:ee,userPasswords:P,clock:e,log:xe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),l.update(),Ze&&a.announcements.review(Ze.observed,
+    destroySoon()})}};var xI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",Ze;async function PI(t){
+    let e=Eu(process.env);if(t.length===0)return kI(e);if(t[0]==="connect"){let n=await cv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return Cs(()=>yw(e,t.slice(1)));if(t[0]==="recover")return Cs(()=>uw(e,t.slice(1)));if(t[0]==="cli-login")return Cs(
+    async()=>hv(e,t.slice(1)));if(t[0]==="test-password")return Cs(()=>uv(e,(0,Bw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Cs(()=>Ev(e,Number(t[1])||0));
+    if(t.join(" ")!=="status")throw new Error(`${xI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Cs(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    console.error(e.message),process.exitCode=1}}async function kI(t){fh(t,xe);let e=new Ya,n=new Ka(()=>e.realNow()),r=new za,s={hasNames:!1},o=[],i=t.hasServer&&t.
+    persistent?new ii(t.dataDir):void 0,a=new nd(t),d=Tw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
+    tlsStore?.secureContext;await Nw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let u=new _a(()=>ov(d.readyz));t.hasServer&&await u.serve(
+    t.rolePort,t.bind);let l=()=>Wh({settings:t,waiting:ur=>n.set("agent",ur)}),p=t.tls&&await l();p&&Hh(t,p),s.hasNames=!0;let f=await nu(t,t.passwordFile,"passwor\
+    ds",n),m=await ww(t,f,n),y=await bw(t,n),S=p??await l();await a.awaitVolume(n),n.clear("agent");let b=ch(t,S),A=gw(t,b),v=DS(t,S,b,Ni(t.runDir)),E=pv(t,y,S),{usersDir:N,
+    passwordsDir:X}=t,P=N===void 0?void 0:new ar(X,N,ot(t)),ee=new zs(t,f,P);await um(t.dataDir,xe),Ze=new Ia({settings:t,plan:A,passwords:f,sentinelPasswords:m,tlsStore:y,
+    endpointOf:E,memberNames:v,accounts:ee,userPasswords:P,clock:e,log:xe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),u.update(),Ze&&a.announcements.review(Ze.observed,
     Ze.memory.announcement)}),xe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await Ze.
-    start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...AI(t,Ze));for(let ur of o)ur.start();let xn=await Vh({settings:t},S);xe(g("addresses-changed",{names:Object.
-    keys(xn).join(","),to:Object.values(xn).join(",")})),process.exit(0)}function AI(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
-    d={bind:n,staleMs:a,log:xe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Ia(t,l);return p?[new ed({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};
-    return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Ww(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
+    start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...II(t,Ze));for(let ur of o)ur.start();let xn=await Yh({settings:t},S);xe(g("addresses-changed",{names:Object.
+    keys(xn).join(","),to:Object.values(xn).join(",")})),process.exit(0)}function II(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
+    d={bind:n,staleMs:a,log:xe,stalled:()=>e.stalled()},c=(u,l)=>{let p=Na(t,u);return p?[new rd({...d,of:u,port:l,inside:p,mayOpen:()=>e.mayAdmitClients(u)})]:[]};
+    return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Hw(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);xe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Ze?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",Ww);process.on("unhandledRejection",Ww);RI(process.argv.slice(2)).catch(t=>{xe(W(t.message)),process.exit(1)});
+    ption",Hw);process.on("unhandledRejection",Hw);PI(process.argv.slice(2)).catch(t=>{xe(W(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1
@@ -2445,18 +2447,18 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-65a0d37d
+  name: cache-verify-2d674fce
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 72a5f330, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 64e7fc7b, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
-    "use strict";var Gl=Object.create;var bt=Object.defineProperty;var Yl=Object.getOwnPropertyDescriptor;var zl=Object.getOwnPropertyNames;var Kl=Object.getPrototypeOf,Ql=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Xl=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},ks=(r,e,t,n)=>{
-    if(e&&typeof e=="object"||typeof e=="function")for(let s of zl(e))!Ql.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Yl(e,s))||n.enumerable});return r};var _s=(r,e,t)=>(t=r!=null?Gl(Kl(r)):{},ks(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Jl=r=>ks(bt({},"__esModule",{value:!0}),r);var Ys=g((zp,pc)=>{pc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    "use strict";var Yl=Object.create;var bt=Object.defineProperty;var zl=Object.getOwnPropertyDescriptor;var Kl=Object.getOwnPropertyNames;var Ql=Object.getPrototypeOf,Xl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Jl=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},_s=(r,e,t,n)=>{
+    if(e&&typeof e=="object"||typeof e=="function")for(let s of Kl(e))!Xl.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=zl(e,s))||n.enumerable});return r};var ws=(r,e,t)=>(t=r!=null?Yl(Ql(r)):{},_s(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Zl=r=>_s(bt({},"__esModule",{value:!0}),r);var zs=g((Kp,yc)=>{yc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2685,10 +2687,10 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var De=g(U=>{"use strict";var yc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
-    U.hasFlag=U.exists=U.list=void 0;var hc=yc(Ys()),Et=hc.default;U.list=Object.keys(Et);var gr={};U.list.forEach(r=>{gr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function mc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=mc;function gc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!gr[r])throw new Error("Unknown command "+r);return!!gr[r][e]}U.hasFlag=gc;function Sc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    keyStop:1,step:1}}});var De=g(U=>{"use strict";var hc=U&&U.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(U,"__esModule",{value:!0});U.getKeyIndexes=
+    U.hasFlag=U.exists=U.list=void 0;var mc=hc(zs()),Et=mc.default;U.list=Object.keys(Et);var gr={};U.list.forEach(r=>{gr[r]=Et[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function gc(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!Et[r]}U.exists=gc;function Sc(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!gr[r])throw new Error("Unknown command "+r);return!!gr[r][e]}U.hasFlag=Sc;function bc(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
     let n=Et[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let d=0;d<e.length&&s.subcommands;d++){
     let f=s.subcommands[String(e[d]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(d,f)=>{let y=[],h=Number(d[f]);for(let S=0;S<h;S++)y.push(
     S+f+1);return y},l=(d,f,y)=>{for(let h=f;h<d.length-1;h+=1)if(String(d[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
@@ -2696,16 +2698,16 @@ data:
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
     push(...a(e,0));break}case"msetex":{let d=Number(e[0]);for(let f=0;f<d;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let d=l(e,5,"STORE");d&&i.push(d);let f=l(
     e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let d=l(e,4,"STORE");d&&i.push(d);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,zs(
-    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,zs(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
+    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,Ks(
+    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,Ks(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
     if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=d+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let d=r==="\
     xread"?0:3;d<e.length-1;d++)if(String(e[d]).toUpperCase()==="STREAMS"){for(let f=d+1;f<=d+(e.length-1-d)/2;f++)i.push(f);break}break;default:if(s.step>0){let d=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=Sc;function zs(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ks=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var Sr;function bc(r,e){try{let t=Sr;
-    return Sr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function kc(r){return Sr=r,bc}oe.tryCatch=kc});var we=g(br=>{"use strict";Object.defineProperty(br,"__esModule",{value:!0});var Le=Ks();function Qs(r){setTimeout(function(){throw r},0)}function _c(r,e,t){return typeof e==
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}U.getKeyIndexes=bc;function Ks(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Qs=g(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var Sr;function kc(r,e){try{let t=Sr;
+    return Sr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function _c(r){return Sr=r,kc}oe.tryCatch=_c});var we=g(br=>{"use strict";Object.defineProperty(br,"__esModule",{value:!0});var Le=Qs();function Xs(r){setTimeout(function(){throw r},0)}function wc(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Le.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Le.tryCatch(e)(null):Le.
-    tryCatch(e)(null,n),s===Le.errorObj&&Qs(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Qs(s.e)}),
-    r}br.default=_c});var kr=g(Xs=>{Xs.default=class{}});var Rt=g((ey,_r)=>{var Js=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    tryCatch(e)(null,n),s===Le.errorObj&&Xs(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Xs(s.e)}),
+    r}br.default=wc});var kr=g(Js=>{Js.default=class{}});var Rt=g((ty,_r)=>{var Zs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -2714,69 +2716,69 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],wc=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],Ec=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
-    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Zs=_r.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?wc(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Js[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=Js[(t^i>>8)&255]^i<<8}return i&16383};_r.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Zs(e[0]);t<n;)if(Zs(e[t++])!==s)return-1;return s}});var ti=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var Ec=/^(?:0|[1-9]\d*)$/;function Rc(r){return r==null}function ei(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function xc(r){return Number.isSafeInteger(r)&&r>=0}function Tc(r){return r!=null&&typeof r!="function"&&xc(r.length)}
-    function Pc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function vc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Ec.test(r)}}function Cc(r,e,t){return Pc(t)&&(typeof e=="number"&&Tc(t)&&vc(e)&&e<t.length||typeof e==
-    "string"&&e in t)?ei(t[e],r):!1}function Ac(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&Cc(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(Rc(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&ei(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=Ac});var ri=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Oc(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function Mc(r){return r!==null&&typeof r=="object"&&Oc(r)==="[object Arguments]"}Tt.isArguments=Mc});var Pt=g(Q=>{"use strict";var Ic=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},ei=_r.exports=function(e){for(var t,
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?Ec(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Zs[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=Zs[(t^i>>8)&255]^i<<8}return i&16383};_r.exports.generateMulti=function(e){for(var t=1,n=e.length,s=ei(e[0]);t<n;)if(ei(e[t++])!==s)return-1;return s}});var ri=g(xt=>{"use strict";Object.defineProperty(xt,"__esModule",{value:!0});xt.defaults=void 0;var Rc=/^(?:0|[1-9]\d*)$/;function xc(r){return r==null}function ti(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Tc(r){return Number.isSafeInteger(r)&&r>=0}function Pc(r){return r!=null&&typeof r!="function"&&Tc(r.length)}
+    function vc(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Cc(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Rc.test(r)}}function Ac(r,e,t){return vc(t)&&(typeof e=="number"&&Pc(t)&&Cc(e)&&e<t.length||typeof e==
+    "string"&&e in t)?ti(t[e],r):!1}function Oc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&Ac(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(xc(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&ti(l,t[a]))&&(r[a]=o[a])}}return r}xt.defaults=Oc});var ni=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.isArguments=void 0;function Mc(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function Ic(r){return r!==null&&typeof r=="object"&&Mc(r)==="[object Arguments]"}Tt.isArguments=Ic});var Pt=g(Q=>{"use strict";var Dc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),ni=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Ic(e,r,t)};Object.defineProperty(Q,"_\
-    _esModule",{value:!0});Q.noop=void 0;function Dc(){}Q.noop=Dc;ni(ti(),Q);ni(ri(),Q)});var ii=g(si=>{si.default=()=>()=>{}});var li=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Lc=ii(),wr=200;
-    ee.MAX_ARGUMENT_LENGTH=wr;var Nc="ioredis";function oi(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
-    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=oi;function ai(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=ai;function $c(r){let e=(0,Lc.default)(`${Nc}:${r}`);function t(...n){
-    if(e.enabled){for(let s=1;s<n.length;s++){let i=oi(n[s]);typeof i=="string"&&i.length>wr&&(n[s]=ai(i,wr))}return e.apply(null,n)}}return Object.defineProperties(
+    r[n]=e[t]})),si=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&Dc(e,r,t)};Object.defineProperty(Q,"_\
+    _esModule",{value:!0});Q.noop=void 0;function Lc(){}Q.noop=Lc;si(ri(),Q);si(ni(),Q)});var oi=g(ii=>{ii.default=()=>()=>{}});var ci=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var Nc=oi(),wr=200;
+    ee.MAX_ARGUMENT_LENGTH=wr;var $c="ioredis";function ai(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
+    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=ai;function li(r,e){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=li;function Bc(r){let e=(0,Nc.default)(`${$c}:${r}`);function t(...n){
+    if(e.enabled){for(let s=1;s<n.length;s++){let i=ai(n[s]);typeof i=="string"&&i.length>wr&&(n[s]=li(i,wr))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}ee.default=
-    $c});var di=g(ci=>{ci.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
+    Bc});var ui=g(di=>{di.default={}});var F=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
     k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
     k.convertBufferToString=void 0;var Je=Pt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return Je.defaults}});Object.defineProperty(k,"isArg\
-    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var Bc=li();k.Debug=
-    Bc.default;var qc=di();function Er(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():Er(r[s],e);return n}if(Uc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    uments",{enumerable:!0,get:function(){return Je.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return Je.noop}});var qc=ci();k.Debug=
+    qc.default;var Uc=ui();function Er(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():Er(r[s],e);return n}if(jc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
     Er(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
-    Er;function Uc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function jc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=jc;function fi(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}k.isInt=fi;function Fc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=Fc;function Hc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=Hc;function Wc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Wc;function Vc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}k.convertMapToArray=Vc;function Gc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}k.toArg=Gc;function Yc(r,e,t){let n=e.split(`
+    Er;function jc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function Fc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=Fc;function pi(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}k.isInt=pi;function Hc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=Hc;function Wc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=Wc;function Vc(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=Vc;function Gc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}k.convertMapToArray=Gc;function Yc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}k.toArg=Yc;function zc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=Yc;function zc(r){if(fi(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=ui(h,y)}),(0,Je.
-    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=ui(l,a)});let o={};return(s.
+    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=zc;function Kc(r){if(pi(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=fi(h,y)}),(0,Je.
+    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=fi(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
     1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Je.defaults)(o,i),o}k.parseURL=
-    zc;function ui(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Kc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=qc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Kc;function Qc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Qc;function Xc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}k.shuffle=Xc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Jc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
-    Jc;function Zc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=Zc});var pi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Rr=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return Rr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},ed=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},td=r=>{let e=Rr(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=td;var rd=r=>{for(let e=0;e<r.
-    length;e++){let t=ed(r[e]);if(t&&t.toLowerCase()==="block"){let n=Rr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=rd});var yi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
-    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var nd=function(r){return r};T.passthroughReplyTransformer=nd;var sd=function(r){
+    Kc;function fi(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function Qc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=Uc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=Qc;function Xc(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=Xc;function Jc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}k.shuffle=Jc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Zc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
+    Zc;function ed(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=ed});var yi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.parseBlockOption=Ne.parseSecondsArgument=void 0;var Rr=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return Rr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},td=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},rd=r=>{let e=Rr(r);if(e!==void 0)return e<=0?0:e*1e3};Ne.parseSecondsArgument=rd;var nd=r=>{for(let e=0;e<r.
+    length;e++){let t=td(r[e]);if(t&&t.toLowerCase()==="block"){let n=Rr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ne.parseBlockOption=nd});var hi=g(T=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.sortedSetWithScorePairCommands=T.transformStreamReadReply=T.transformPairReply=T.transformVsimReply=
+    T.wrapStreamMapPairs=T.flattenNestedArrayItems=T.passthroughReplyTransformer=void 0;var sd=function(r){return r};T.passthroughReplyTransformer=sd;var id=function(r){
     if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};T.
-    flattenNestedArrayItems=sd;var id={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
-    od={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},ad=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=ad;var ld={2:{legacy:T.passthroughReplyTransformer,
-    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},cd=function(r,e){return od[e.protocol][e.replyMapping](
-    r,e)};T.transformVsimReply=cd;var dd=function(r,e){return id[e.protocol][e.replyMapping](r,e)};T.transformPairReply=dd;var ud=function(r,e){return ld[e.protocol][e.
-    replyMapping](r,e)};T.transformStreamReadReply=ud;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var te=g(Tr=>{"use strict";Object.defineProperty(Tr,"__esModule",{value:!0});var hi=De(),fd=Rt(),pd=we(),Ee=F(),vt=pi(),$e=yi(),$=class r{static checkFlag(e,t){
+    flattenNestedArrayItems=id;var od={2:{legacy:T.passthroughReplyTransformer,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},
+    ad={2:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer},3:{legacy:T.flattenNestedArrayItems,resp3:T.passthroughReplyTransformer}},ld=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};T.wrapStreamMapPairs=ld;var cd={2:{legacy:T.passthroughReplyTransformer,
+    resp3:T.passthroughReplyTransformer},3:{legacy:T.wrapStreamMapPairs,resp3:T.passthroughReplyTransformer}},dd=function(r,e){return ad[e.protocol][e.replyMapping](
+    r,e)};T.transformVsimReply=dd;var ud=function(r,e){return od[e.protocol][e.replyMapping](r,e)};T.transformPairReply=ud;var fd=function(r,e){return cd[e.protocol][e.
+    replyMapping](r,e)};T.transformStreamReadReply=fd;T.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var te=g(Tr=>{"use strict";Object.defineProperty(Tr,"__esModule",{value:!0});var mi=De(),pd=Rt(),yd=we(),Ee=F(),vt=yi(),$e=hi(),$=class r{static checkFlag(e,t){
     return t=t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.
     reply[e]=t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:fd(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:pd(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
@@ -2801,41 +2803,41 @@ data:
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
     this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,Ee.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,pd.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,hi.exists)(this.name,{caseInsensitive:!0}))){
-    let t=(0,hi.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
+    n(s)}});this.promise=(0,yd.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,mi.exists)(this.name,{caseInsensitive:!0}))){
+    let t=(0,mi.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
     return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};$.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","ssubscribe"],EXIT_SUBSCRIBER_MODE:["unsubscribe","punsubscribe","sunsubscribe"],WILL_DISCONNECT:["quit"],HANDSHAKE_COMMANDS:["auth","h\
     ello","select","client","readonly","info"],IGNORE_RECONNECT_ON_ERROR:["client"],BLOCKING_COMMANDS:["blpop","brpop","brpoplpush","blmove","blmovem","bzpopmin","b\
     zpopmax","bzmpop","blmpop","xread","xreadgroup"],LAST_ARG_TIMEOUT_COMMANDS:["blpop","brpop","brpoplpush","blmove","bzpopmin","bzpopmax"],FIRST_ARG_TIMEOUT_COMMANDS:[
-    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};$._transformer={argument:{},reply:{}};Tr.default=$;var mi=function(r){if(r.length===1){if(r[0]instanceof
-    Map)return(0,Ee.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,Ee.convertObjectToArray)(r[0])}return r},gi=function(r){if(r.length===2){
+    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};$._transformer={argument:{},reply:{}};Tr.default=$;var gi=function(r){if(r.length===1){if(r[0]instanceof
+    Map)return(0,Ee.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,Ee.convertObjectToArray)(r[0])}return r},Si=function(r){if(r.length===2){
     if(r[1]instanceof Map)return[r[0]].concat((0,Ee.convertMapToArray)(r[1]));if(typeof r[1]=="object"&&r[1]!==null)return[r[0]].concat((0,Ee.convertObjectToArray)(
-    r[1]))}return r};$.setArgumentTransformer("mset",mi);$.setArgumentTransformer("msetnx",mi);$.setArgumentTransformer("hset",gi);$.setArgumentTransformer("hmset",
-    gi);$.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
+    r[1]))}return r};$.setArgumentTransformer("mset",gi);$.setArgumentTransformer("msetnx",gi);$.setArgumentTransformer("hset",Si);$.setArgumentTransformer("hmset",
+    Si);$.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
     {value:s,configurable:!0,enumerable:!0,writable:!0}):e[n]=s}return e}return r});$.setReplyTransformer("vsim",$e.transformVsimReply);$.setReplyTransformer("hrand\
     field",$e.transformPairReply);$.setReplyTransformer("xread",$e.transformStreamReadReply);$.setReplyTransformer("xreadgroup",$e.transformStreamReadReply);for(let r of $e.
     sortedSetWithScorePairCommands)$.setReplyTransformer(r,$e.transformPairReply);var xr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(vr=>{"use strict";Object.defineProperty(vr,"__esModule",{value:!0});var yd=F(),hd=(0,yd.Debug)("AbstractConnector"),Pr=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{hd("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};vr.default=Pr});var Si=g(Ar=>{"use strict";Object.defineProperty(Ar,"__esModule",{value:!0});var md=require("net"),gd=require("tls"),Sd=F(),bd=Ct(),Cr=class extends bd.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var Ct=g(vr=>{"use strict";Object.defineProperty(vr,"__esModule",{value:!0});var hd=F(),md=(0,hd.Debug)("AbstractConnector"),Pr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{md("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};vr.default=Pr});var bi=g(Ar=>{"use strict";Object.defineProperty(Ar,"__esModule",{value:!0});var gd=require("net"),Sd=require("tls"),bd=F(),kd=Ct(),Cr=class extends kd.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(Sd.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,gd.connect)(n):this.stream=(0,md.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Ar.default=Cr});var bi=g(Mr=>{"use strict";Object.defineProperty(Mr,"__esModule",{value:!0});function kd(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    process.nextTick(()=>{if(!this.connecting){i(new Error(bd.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Sd.connect)(n):this.stream=(0,gd.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Ar.default=Cr});var ki=g(Mr=>{"use strict";Object.defineProperty(Mr,"__esModule",{value:!0});function _d(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
     (e.port||26379)}var Or=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
-    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(kd(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};Mr.default=Or});var _i=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var _d=F(),Ir=(0,_d.Debug)("FailoverDetector"),ki="+swit\
+    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(_d(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
+     @${this.cursor}`}};Mr.default=Or});var wi=g(At=>{"use strict";Object.defineProperty(At,"__esModule",{value:!0});At.FailoverDetector=void 0;var wd=F(),Ir=(0,wd.Debug)("FailoverDetector"),_i="+swit\
     ch-master",Dr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
-    disconnect()}async subscribe(){Ir("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(ki).catch(s=>{Ir("Failed to subscr\
+    disconnect()}async subscribe(){Ir("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(_i).catch(s=>{Ir("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
-    s===ki&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Ir("Failover detected, disconnecting"),this.connector.disconnect()}};At.FailoverDetector=
-    Dr});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var wd=require("net"),Ze=F(),Ed=require("tls"),wi=bi();et.
-    SentinelIterator=wi.default;var Rd=Ct(),xd=tt(),Td=_i(),Be=(0,Ze.Debug)("SentinelConnector"),Lr=class extends Rd.default{constructor(e){if(super(e.disconnectTimeout),
+    s===_i&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,Ir("Failover detected, disconnecting"),this.connector.disconnect()}};At.FailoverDetector=
+    Dr});var Ot=g(et=>{"use strict";Object.defineProperty(et,"__esModule",{value:!0});et.SentinelIterator=void 0;var Ed=require("net"),Ze=F(),Rd=require("tls"),Ei=ki();et.
+    SentinelIterator=Ei.default;var xd=Ct(),Td=tt(),Pd=wi(),Be=(0,Ze.Debug)("SentinelConnector"),Lr=class extends xd.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
-    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new wi.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
+    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new Ei.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
     e.role;return t||(Be("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,n=async()=>{
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
@@ -2843,61 +2845,61 @@ data:
     er ${l}ms.`;t&&(d+=` Last error: ${t.message}`),Be(d);let f=new Error(d);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(Ze.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
     port;if(i)return Be("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,Ed.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,wd.createConnection)(i),this.stream.once("\
+    this.stream=(0,Rd.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,Ed.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
     se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Be(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
     if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(Ze.packObject).forEach(n=>{if((n.flags?n.
-    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(Ei(n));this.sentinelIterator.add(i)&&Be("adding sentinel %s:%s",i.
+    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(Ri(n));this.sentinelIterator.add(i)&&Be("adding sentinel %s:%s",i.
     host,i.port)}}),Be("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(Ze.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(Pd(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new xd.
+    sentinelNatResolve(vd(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Td.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",vd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",Cd);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new Td.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};et.default=Lr;function Pd(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new Pd.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};et.default=Lr;function vd(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),Ei(t)}function Ei(r){return{host:r.ip,port:Number(r.port)}}function vd(){}});var Ri=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var Cd=Si();qe.StandaloneConnector=
-    Cd.default;var Ad=Ot();qe.SentinelConnector=Ad.default});var Pi=g((gy,Ti)=>{"use strict";var xi=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),Ri(t)}function Ri(r){return{host:r.ip,port:Number(r.port)}}function Cd(){}});var xi=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var Ad=bi();qe.StandaloneConnector=
+    Ad.default;var Od=Ot();qe.SentinelConnector=Od.default});var vi=g((Sy,Pi)=>{"use strict";var Ti=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Ue,Error);Object.defineProperty(Ue.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
-    function Nr(r,e,t){xi(e),xi.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
+    function Nr(r,e,t){Ti(e),Ti.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
     Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}rt.inherits(Nr,Ue);Object.defineProperty(
     Nr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function $r(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
     let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}rt.inherits($r,Ue);Object.defineProperty(
     $r.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Mt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Mt,Ue);Object.defineProperty(Mt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Br(r){
     Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}rt.inherits(Br,Mt);Object.defineProperty(
-    Br.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});Ti.exports={RedisError:Ue,ParserError:Nr,ReplyError:$r,AbortError:Mt,InterruptError:Br}});var Ai=g((Sy,Ci)=>{"use strict";var vi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},qr=class extends je{constructor(e,t,n){
-    vi(t),vi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
+    Br.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});Pi.exports={RedisError:Ue,ParserError:Nr,ReplyError:$r,AbortError:Mt,InterruptError:Br}});var Oi=g((by,Ai)=>{"use strict";var Ci=require("assert"),je=class extends Error{get name(){return this.constructor.name}},qr=class extends je{constructor(e,t,n){
+    Ci(t),Ci.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},Ur=class extends je{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
-    return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},jr=class extends It{get name(){return this.constructor.name}};Ci.exports=
-    {RedisError:je,ParserError:qr,ReplyError:Ur,AbortError:It,InterruptError:jr}});var nt=g((by,Oi)=>{"use strict";var Od=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Pi():Ai();Oi.exports=Od});var Mi=g(Hr=>{"use strict";Object.defineProperty(Hr,"__esModule",{value:!0});var Md=nt(),Fr=class extends Md.AbortError{constructor(e){let t=`Reached the max re\
+    return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},jr=class extends It{get name(){return this.constructor.name}};Ai.exports=
+    {RedisError:je,ParserError:qr,ReplyError:Ur,AbortError:It,InterruptError:jr}});var nt=g((ky,Mi)=>{"use strict";var Md=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?vi():Oi();Mi.exports=Md});var Ii=g(Hr=>{"use strict";Object.defineProperty(Hr,"__esModule",{value:!0});var Id=nt(),Fr=class extends Id.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};Hr.default=Fr});var Ii=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Id=Mi();Dt.MaxRetriesPerRequestError=Id.default});var Di=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Li=g(Gr=>{"use strict";Object.defineProperty(Gr,"__esModule",{value:!0});var Vr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    return this.constructor.name}};Hr.default=Fr});var Di=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Dd=Ii();Dt.MaxRetriesPerRequestError=Dd.default});var Li=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Ni=g(Gr=>{"use strict";Object.defineProperty(Gr,"__esModule",{value:!0});var Vr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
     this.set[Wr(e)][t]=!0}del(e,t){delete this.set[Wr(e)][t]}channels(e){return Object.keys(this.set[Wr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
     this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Gr.default=Vr;function Wr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
-    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var Ni=g(Nt=>{"use strict";Object.defineProperty(Nt,"__esModule",{value:!0});Nt.VerbatimString=void 0;var Yr=class extends String{constructor(e,t){super(t),this.
-    format=e}};Nt.VerbatimString=Yr});var Bi=g(Fe=>{"use strict";Object.defineProperty(Fe,"__esModule",{value:!0});Fe.BlobError=Fe.SimpleError=void 0;var $i=nt(),zr=class extends $i.ReplyError{get name(){
-    return"ReplyError"}};Fe.SimpleError=zr;var Kr=class extends $i.ReplyError{get name(){return"ReplyError"}};Fe.BlobError=Kr});var oo=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
+    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var $i=g(Nt=>{"use strict";Object.defineProperty(Nt,"__esModule",{value:!0});Nt.VerbatimString=void 0;var Yr=class extends String{constructor(e,t){super(t),this.
+    format=e}};Nt.VerbatimString=Yr});var qi=g(Fe=>{"use strict";Object.defineProperty(Fe,"__esModule",{value:!0});Fe.BlobError=Fe.SimpleError=void 0;var Bi=nt(),zr=class extends Bi.ReplyError{get name(){
+    return"ReplyError"}};Fe.SimpleError=zr;var Kr=class extends Bi.ReplyError{get name(){return"ReplyError"}};Fe.BlobError=Kr});var ao=g(m=>{"use strict";var b=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,st,p,re,Vt,io,_n,B,qi,Qr,Xr,Jr,Zr,$t,ae,en,tn,Bt,rn,
-    nn,sn,qt,Ui,wn,on,it,He,an,le,ji,ot,Fi,ln,Hi,ce,cn,Wi,Vi,Gi,dn,Yi,zi,un,Ki,fn,Qi,Y,Ut,jt,pn,Xi,at,Ji,yn,Zi,hn,mn,eo,gn,to,Sn,Ft,bn,kn,ro,lt,Ht,no,ct;Object.defineProperty(
-    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var so=Ni(),Wt=Bi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,st,p,re,Vt,oo,_n,B,Ui,Qr,Xr,Jr,Zr,$t,ae,en,tn,Bt,rn,
+    nn,sn,qt,ji,wn,on,it,He,an,le,Fi,ot,Hi,ln,Wi,ce,cn,Vi,Gi,Yi,dn,zi,Ki,un,Qi,fn,Xi,Y,Ut,jt,pn,Ji,at,Zi,yn,eo,hn,mn,to,gn,ro,Sn,Ft,bn,kn,no,lt,Ht,so,ct;Object.defineProperty(
+    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var io=$i(),Wt=qi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var x={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
     i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Gt=class{constructor(e){u.add(this),p.set(this,0),re.set(this,void 0),Vt.set(
     this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,b(this,Vt,{...e.getTypeMapping(),
     ...m.PUSH_TYPE_MAPPING},"f")}reset(){b(this,p,0,"f"),b(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){b(this,p,c(this,p,"f")-e.length,"f");return}
     if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){b(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(b(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){b(this,re,c(this,u,"m",io).bind(this,n),"f");break}if(c(this,u,"m",_n).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Gt;st=Gt,p=new WeakMap,re=new WeakMap,Vt=new WeakMap,u=new WeakSet,io=function(e,t){return b(this,re,void 0,"f"),
+    c(this,p,"f"),++t),"f")===e.length){b(this,re,c(this,u,"m",oo).bind(this,n),"f");break}if(c(this,u,"m",_n).call(this,n,e))break}while(c(this,p,"f")<e.length);b(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Gt;st=Gt,p=new WeakMap,re=new WeakMap,Vt=new WeakMap,u=new WeakSet,oo=function(e,t){return b(this,re,void 0,"f"),
     c(this,u,"m",_n).call(this,e,t)},_n=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,u,"m",Qr).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
     return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",Xr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
     u,"m",B).call(this,this.onReply,c(this,u,"m",Jr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",B).call(
@@ -2910,7 +2912,7 @@ data:
     this,u,"m",B).call(this,this.onReply,c(this,u,"m",jt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,u,"m",B).call(this,this.onReply,c(
     this,u,"m",yn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,u,"m",B).call(this,this.onReply,c(this,u,"m",gn).call(this,this.getTypeMapping(),
     t));case m.RESP_TYPES.PUSH:return c(this,u,"m",B).call(this,this.onPush,c(this,u,"m",jt).call(this,c(this,Vt,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,re,c(this,u,"m",qi).bind(this,e,t),"f"),!0):(e(t),!1)},qi=function(e,t,n){
+     ${e} "${String.fromCharCode(e)}"`)}},B=function(e,t){return typeof t=="function"?(b(this,re,c(this,u,"m",Ui).bind(this,e,t),"f"),!0):(e(t),!1)},Ui=function(e,t,n){
     return b(this,re,void 0,"f"),c(this,u,"m",B).call(this,e,t(n))},Qr=function(){return b(this,p,c(this,p,"f")+2,"f"),null},Xr=function(e,t){let n=t[c(this,p,"f")]===
     x.t;return b(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Jr=function(e,t){if(e===String)return c(this,u,"m",le).call(this,String,t);switch(t[c(this,p,"f")]){case x["\
     +"]:return c(this,u,"m",Zr).call(this,!1,t);case x["-"]:return c(this,u,"m",Zr).call(this,!0,t);default:return c(this,u,"m",$t).call(this,!1,c(this,u,"m",ae).bind(
@@ -2924,8 +2926,8 @@ data:
     s-x[0])}while(++n<t.length);return b(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},nn=function(e,t){if(e===String||e===Buffer)return c(this,u,"m",le).call(this,e,
     t);switch(t[c(this,p,"f")]){case x.n:return b(this,p,c(this,p,"f")+5,"f"),NaN;case x["+"]:return c(this,u,"m",sn).call(this,!1,t);case x["-"]:return c(this,u,"m",
     sn).call(this,!0,t);default:return c(this,u,"m",qt).call(this,!1,0,t)}},sn=function(e,t){var n;return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",
-    qt).bind(this,e,0):c(this,u,"m",qt).call(this,e,0,t)},qt=function(e,t,n){return n[c(this,p,"f")]===x.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",Ui).
-    call(this,e,t,n)},Ui=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case x["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",on).
+    qt).bind(this,e,0):c(this,u,"m",qt).call(this,e,0,t)},qt=function(e,t,n){return n[c(this,p,"f")]===x.i?(b(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",ji).
+    call(this,e,t,n)},ji=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case x["."]:return b(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",on).
     call(this,e,0,t,n):c(this,u,"m",on).bind(this,e,0,t);case x.E:case x.e:{b(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,u,"m",it).call(this,
     o,n):c(this,u,"m",it).bind(this,o)}case x["\r"]:return b(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-x[0]}}while(++s<n.length);return b(this,p,s,"f"),c(this,u,"m",r).
     bind(this,e,t)},on=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case x.E:case x.e:{b(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
@@ -2935,23 +2937,23 @@ data:
     this,u,"m",He).bind(this,!0,e,0):c(this,u,"m",He).call(this,!0,e,0,t)}return c(this,u,"m",He).call(this,!1,e,0,t)},He=function r(e,t,n,s){let i=c(this,p,"f");do{
     let o=s[i];if(o===x["\r"])return b(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-x[0]}while(++i<s.length);return b(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},an=
     function(e,t){for(;e[t]!==x["\r"];)if(++t===e.length)return b(this,p,e.length,"f"),-1;return b(this,p,t+2,"f"),t},le=function(e,t){let n=c(this,p,"f"),s=c(this,
-    u,"m",an).call(this,t,n);if(s===-1)return c(this,u,"m",ji).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},ji=function r(e,t,n){
+    u,"m",an).call(this,t,n);if(s===-1)return c(this,u,"m",Fi).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},Fi=function r(e,t,n){
     let s=c(this,p,"f"),i=c(this,u,"m",an).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,u,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
     concat(e);return t===Buffer?o:o.toString()},ot=function(e,t){if(t[c(this,p,"f")]===x["-"])return b(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,u,"m",ae).call(
-    this,0,t);return typeof n=="function"?c(this,u,"m",Fi).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",ce).bind(this,n,e):c(this,u,"m",ce).call(this,n,e,t)},
-    Fi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",
-    ce).call(this,s,t,n)},ln=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,u,"m",Hi).
-    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Hi=function r(e,t,n,s,i){let o=c(this,p,"f")+
+    this,0,t);return typeof n=="function"?c(this,u,"m",Hi).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",ce).bind(this,n,e):c(this,u,"m",ce).call(this,n,e,t)},
+    Hi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",
+    ce).call(this,s,t,n)},ln=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return b(this,p,s.length,"f"),c(this,u,"m",Wi).
+    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return b(this,p,i+t,"f"),n===Buffer?o:o.toString()},Wi=function r(e,t,n,s,i){let o=c(this,p,"f")+
     e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),b(this,p,i.length,"f"),c(this,u,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
     "f"),o)),b(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ce=function(e,t,n){return c(this,u,"m",ln).call(this,e,2,t,n)},cn=function(e,t){
-    return c(this,u,"m",Wi).call(this,c(this,u,"m",ae).bind(this,0),e,t)},Wi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
-    c(this,u,"m",Vi).call(this,s,t,n)},Vi=function(e,t,n){let s=e-4;return t===so.VerbatimString?c(this,u,"m",Gi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
-    p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",ce).call(this,s,t,n))},Gi=function(e,t){let n=c(this,u,"m",ln).bind(this,3,1,String);return c(this,
+    return c(this,u,"m",Vi).call(this,c(this,u,"m",ae).bind(this,0),e,t)},Vi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
+    c(this,u,"m",Gi).call(this,s,t,n)},Gi=function(e,t,n){let s=e-4;return t===io.VerbatimString?c(this,u,"m",Yi).call(this,s,n):(b(this,p,c(this,p,"f")+4,"f"),c(this,
+    p,"f")>=n.length?c(this,u,"m",ce).bind(this,s,t):c(this,u,"m",ce).call(this,s,t,n))},Yi=function(e,t){let n=c(this,u,"m",ln).bind(this,3,1,String);return c(this,
     p,"f")>=t.length?c(this,u,"m",dn).bind(this,e,n):c(this,u,"m",dn).call(this,e,n,t)},dn=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).
-    bind(this,e,s):c(this,u,"m",Yi).call(this,e,s,n)},Yi=function(e,t,n){return c(this,u,"m",zi).call(this,t,c(this,u,"m",ce).bind(this,e,String),n)},zi=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new so.VerbatimString(e,s)},un=function(e){let t=c(this,u,"m",le).call(this,String,e);return typeof t==
-    "function"?c(this,u,"m",Ki).bind(this,t):new Wt.SimpleError(t)},Ki=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.SimpleError(
-    n)},fn=function(e){let t=c(this,u,"m",ot).call(this,String,e);return typeof t=="function"?c(this,u,"m",Qi).bind(this,t):new Wt.BlobError(t)},Qi=function r(e,t){
+    bind(this,e,s):c(this,u,"m",zi).call(this,e,s,n)},zi=function(e,t,n){return c(this,u,"m",Ki).call(this,t,c(this,u,"m",ce).bind(this,e,String),n)},Ki=function r(e,t,n){
+    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new io.VerbatimString(e,s)},un=function(e){let t=c(this,u,"m",le).call(this,String,e);return typeof t==
+    "function"?c(this,u,"m",Qi).bind(this,t):new Wt.SimpleError(t)},Qi=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.SimpleError(
+    n)},fn=function(e){let t=c(this,u,"m",ot).call(this,String,e);return typeof t=="function"?c(this,u,"m",Xi).bind(this,t):new Wt.BlobError(t)},Xi=function r(e,t){
     let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new Wt.BlobError(n)},Y=function(e,t){var n;let s=t[c(this,p,"f")];return b(this,p,(n=c(this,
     p,"f"),++n),"f")===t.length?c(this,u,"m",Ut).bind(this,s,e):c(this,u,"m",Ut).call(this,s,e,t)},Ut=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
     u,"m",Qr).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,u,"m",Xr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,u,"m",Jr).call(
@@ -2961,50 +2963,50 @@ data:
     VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",un).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",fn).call(this,n);case m.
     RESP_TYPES.ARRAY:return c(this,u,"m",jt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,u,"m",yn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,u,"m",gn).
     call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},jt=function(e,t){return t[c(this,p,"f")]===x["-"]?(b(this,p,c(this,
-    p,"f")+4,"f"),null):c(this,u,"m",pn).call(this,c(this,u,"m",ae).call(this,0,t),e,t)},pn=function(e,t,n){return typeof e=="function"?c(this,u,"m",Xi).bind(this,e,
-    t):c(this,u,"m",at).call(this,new Array(e),0,t,n)},Xi=function(e,t,n){return c(this,u,"m",pn).call(this,e(n),t,n)},at=function r(e,t,n,s){for(let i=t;i<e.length;i++){
-    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Ji).bind(this,
-    e,i,o,n);e[i]=o}return e},Ji=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",at).call(this,
-    e,t,s,i))},yn=function(e,t){let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",Zi).bind(this,n,e):c(this,u,"m",hn).call(this,n,e,t)},
-    Zi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",hn).call(this,s,t,n)},hn=function(e,t,n){return t[m.RESP_TYPES.
+    p,"f")+4,"f"),null):c(this,u,"m",pn).call(this,c(this,u,"m",ae).call(this,0,t),e,t)},pn=function(e,t,n){return typeof e=="function"?c(this,u,"m",Ji).bind(this,e,
+    t):c(this,u,"m",at).call(this,new Array(e),0,t,n)},Ji=function(e,t,n){return c(this,u,"m",pn).call(this,e(n),t,n)},at=function r(e,t,n,s){for(let i=t;i<e.length;i++){
+    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Zi).bind(this,
+    e,i,o,n);e[i]=o}return e},Zi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",at).call(this,
+    e,t,s,i))},yn=function(e,t){let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",eo).bind(this,n,e):c(this,u,"m",hn).call(this,n,e,t)},
+    eo=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",hn).call(this,s,t,n)},hn=function(e,t,n){return t[m.RESP_TYPES.
     SET]===Set?c(this,u,"m",mn).call(this,new Set,e,t,n):c(this,u,"m",at).call(this,new Array(e),0,t,n)},mn=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
-    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,u,"m",eo).bind(this,e,t,i,n);e.add(i),--t}return e},
-    eo=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",mn).call(this,e,t-1,s,i))},gn=function(e,t){
-    let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",to).bind(this,n,e):c(this,u,"m",Sn).call(this,n,e,t)},to=function r(e,t,n){let s=e(
+    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",Y).call(this,n,s);if(typeof i=="function")return c(this,u,"m",to).bind(this,e,t,i,n);e.add(i),--t}return e},
+    to=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",mn).call(this,e,t-1,s,i))},gn=function(e,t){
+    let n=c(this,u,"m",ae).call(this,0,t);return typeof n=="function"?c(this,u,"m",ro).bind(this,n,e):c(this,u,"m",Sn).call(this,n,e,t)},ro=function r(e,t,n){let s=e(
     n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",Sn).call(this,s,t,n)},Sn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
     this,u,"m",Ft).call(this,new Map,e,t,n);case Array:return c(this,u,"m",at).call(this,new Array(e*2),0,t,n);default:return c(this,u,"m",Ht).call(this,{},e,t,n)}},
     Ft=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",bn).call(this,n,s);if(typeof i=="functio\
-    n")return c(this,u,"m",ro).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",lt).bind(this,e,t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,
+    n")return c(this,u,"m",no).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",lt).bind(this,e,t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,
     "m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",lt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},bn=function(e,t){var n;let s=t[c(this,p,"f")];
     return b(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",kn).bind(this,s,e):c(this,u,"m",kn).call(this,s,e,t)},kn=function(e,t,n){switch(e){case m.RESP_TYPES.
     SIMPLE_STRING:return c(this,u,"m",le).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",ot).call(this,String,n);default:return c(this,u,"m",
-    Ut).call(this,e,t,n)}},ro=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
+    Ut).call(this,e,t,n)}},no=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
     this,u,"m",lt).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",lt).bind(this,e,t,o,
     a,s):(e.set(o,a),c(this,u,"m",Ft).call(this,e,t-1,s,i))},lt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,u,"m",r).bind(this,e,t,n,a,i):
     (e.set(n,a),c(this,u,"m",Ft).call(this,e,t-1,i,o))},Ht=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(
-    this,u,"m",bn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",no).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",ct).bind(this,e,
+    this,u,"m",bn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",so).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",ct).bind(this,e,
     t,i,c(this,u,"m",Y).bind(this,n),n);let o=c(this,u,"m",Y).call(this,n,s);if(typeof o=="function")return c(this,u,"m",ct).bind(this,e,t,i,o,n);i==="__proto__"||i===
-    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},no=function r(e,t,n,s,i){let o=n(i);if(typeof o==
+    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},so=function r(e,t,n,s,i){let o=n(i);if(typeof o==
     "function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,u,"m",ct).bind(this,e,t,o,c(this,u,"m",Y).bind(this,s),s);let a=c(
     this,u,"m",Y).call(this,s,i);return typeof a=="function"?c(this,u,"m",ct).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
     configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,u,"m",Ht).call(this,e,t-1,s,i))},ct=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
     u,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,u,
-    "m",Ht).call(this,e,t-1,i,o))};wn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var uo=g(Tn=>{"use strict";Object.defineProperty(Tn,"__esModule",{value:!0});var ao=te(),Dd=F(),lo=Li(),N=oo(),co=(0,Dd.Debug)("dataHandler"),xn=class{constructor(e,t){
-    this.redis=e;let n=$d(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    "m",Ht).call(this,e,t-1,i,o))};wn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var fo=g(Tn=>{"use strict";Object.defineProperty(Tn,"__esModule",{value:!0});var lo=te(),Ld=F(),co=Ni(),N=ao(),uo=(0,Ld.Debug)("dataHandler"),xn=class{constructor(e,t){
+    this.redis=e;let n=Bd(t),s=new N.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
     redis.emit("moved"),this.redis.handleReconnection(e,t)}returnReply(e){if(this.handleMonitorReply(e)||this.redis.condition.protocol!==3&&this.handleSubscriberReply(
-    e))return;let t=this.shiftCommand(e);t&&(ao.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new lo.default,this.redis.
-    condition.subscriber.add(t.command.name,e[1].toString()),En(t.command,e[2])||this.redis.commandQueue.unshift(t)):ao.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
+    e))return;let t=this.shiftCommand(e);t&&(lo.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new co.default,this.redis.
+    condition.subscriber.add(t.command.name,e[1].toString()),En(t.command,e[2])||this.redis.commandQueue.unshift(t)):lo.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
     name)?Rn(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
-    switch(co('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
-    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new lo.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
+    switch(uo('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
+    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new co.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
     shiftCommand(e);if(!s)return;En(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
     condition.subscriber){let i=e[1]?e[1].toString():null;i&&this.redis.condition.subscriber.del(t,i)}let n=e[2];if(Number(n)===0&&(this.redis.condition.subscriber=
     !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;Rn(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
     let t=this.redis.commandQueue.peekFront();return t&&t.command.name.toLowerCase()===e?!1:(e==="sunsubscribe"&&this.redis.emit("moved"),!0)}handleSubscriberReply(e){
-    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(co('receive reply "%s" in subscriber mode',t),t){case"message":this.
+    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(uo('receive reply "%s" in subscriber mode',t),t){case"message":this.
     redis.listeners("message").length>0&&this.redis.emit("message",e[1].toString(),e[2]?e[2].toString():""),this.redis.emit("messageBuffer",e[1],e[2]);break;case"pm\
     essage":{let n=e[1].toString();this.redis.listeners("pmessage").length>0&&this.redis.emit("pmessage",n,e[2].toString(),e[3].toString()),this.redis.emit("pmessag\
     eBuffer",n,e[2],e[3]);break}case"smessage":{this.redis.listeners("smessage").length>0&&this.redis.emit("smessage",e[1].toString(),e[2]?e[2].toString():""),this.
@@ -3015,26 +3017,26 @@ data:
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};Tn.default=xn;var Ld={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};Tn.default=xn;var Nd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,
     [N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,[N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.DOUBLE]:Buffer,[N.RESP_TYPES.BOOLEAN]:Number,
-    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},Nd={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function $d(r){let e=r.replyMapping==="resp3"?Nd:Ld;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
+    [N.RESP_TYPES.MAP]:Array,[N.RESP_TYPES.SET]:Array},$d={[N.RESP_TYPES.SIMPLE_STRING]:Buffer,[N.RESP_TYPES.BLOB_STRING]:Buffer,[N.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [N.RESP_TYPES.BIG_NUMBER]:String,[N.RESP_TYPES.SET]:Array};function Bd(r){let e=r.replyMapping==="resp3"?$d:Nd;return r.stringNumbers?{...e,[N.RESP_TYPES.NUMBER]:String,
     [N.RESP_TYPES.DOUBLE]:String}:e}var de=new WeakMap;function En(r,e){let t=de.has(r)?de.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),de.delete(r),!0):(de.
     set(r,t),!1)}function Rn(r,e){let t=de.has(r)?de.get(r):r.args.length;return t===0?Number(e)===0?(de.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
     (de.set(r,t),!1))}});var dt=g(v=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.interceptHimportControlCommand=v.isHimportControlCommand=v.isInternalHimportCommand=
     v.unbindHimportCoordinator=v.setHimportRole=v.interceptHimportPipeline=v.interceptHimportCommand=v.getHimportBinding=v.bindHimportCoordinator=v.cloneHimportFieldsets=
-    v.hasHimportCoordinator=void 0;var po=te(),Bd=F();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,yo=new WeakSet,qd=(0,Bd.Debug)("him\
-    port");function fo(r){return r instanceof Buffer?Buffer.from(r):r}function Pn(r){return Buffer.from(r).toString("base64")}function ho(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function Ud(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+    v.hasHimportCoordinator=void 0;var yo=te(),qd=F();v.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Re=new WeakMap,ho=new WeakSet,Ud=(0,qd.Debug)("him\
+    port");function po(r){return r instanceof Buffer?Buffer.from(r):r}function Pn(r){return Buffer.from(r).toString("base64")}function mo(r){return r===void 0?"":Buffer.
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function jd(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
-    h HIMPORT fieldset fields value must be an array");let s=fo(n.name),i=Pn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
-    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return fo(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=Ud;var vn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    h HIMPORT fieldset fields value must be an array");let s=po(n.name),i=Pn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
+    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return po(a)});return Object.freeze(
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}v.cloneHimportFieldsets=jd;var vn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
     new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:Pn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
-    "himport"||ho(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(Pn(n));if(!s)return;let i={
+    "himport"||mo(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(Pn(n));if(!s)return;let i={
     definition:s,recoveryAttempts:0,recoveryInstalled:!1};return this.managedSets.set(e,i),i}prepareCommand(e,t){let n=this.classify(t);if(n)return this.ensurePrepared(
     e,n.definition)}hasManagedSet(e){return e.some(t=>this.classify(t)!==void 0)}prepareCommands(e,t){let n=new Set;for(let s of t){let i=this.prepareCommand(e,s);i&&
     n.add(i)}if(n.size!==0)return Promise.all(n).then(()=>{})}interceptCommand(e,t,n,s){if(t.isSettled)return!0;if(t.name.toLowerCase()==="reset"&&this.invalidate(e),
@@ -3042,62 +3044,62 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!zd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!Kd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
     ensurePrepared(a,s.definition);Promise.resolve(d).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
-    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new po.default("h\
-    import",["PREPARE",t.name,...t.fields]);yo.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
+    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new yo.default("h\
+    import",["PREPARE",t.name,...t.fields]);ho.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
     this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};v.default=
-    vn;function jd(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=jd;function Fd(r){return Re.get(r)}v.getHimportBinding=
-    Fd;function Hd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||mo(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=Hd;function Wd({
+    vn;function Fd(r,e,t){Re.set(r,{coordinator:e,role:t}),r[v.hasHimportCoordinator]=!0}v.bindHimportCoordinator=Fd;function Hd(r){return Re.get(r)}v.getHimportBinding=
+    Hd;function Wd(r,e,t,n){let s=Re.get(r);return!s||s.role==="replica"||go(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}v.interceptHimportCommand=Wd;function Vd({
     owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Re.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
      available for the pipeline")),!0;l=h,s(l)}let d=a.coordinator.prepareCommands(l,e);return d?(d.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}v.interceptHimportPipeline=
-    Wd;function Vd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Vd;function Gd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
-    !1}v.unbindHimportCoordinator=Gd;function mo(r){return yo.has(r)}v.isInternalHimportCommand=mo;function go(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(ho(r.args[0]))}v.isHimportControlCommand=go;function Yd(r,e){if(!go(e)||r.length===0)return!1;let t=r.map(n=>{let s=new po.
+    Vd;function Gd(r,e){let t=Re.get(r);t&&(t.role=e)}v.setHimportRole=Gd;function Yd(r){let e=Re.get(r);e&&(e.coordinator.detach(r),Re.delete(r)),r[v.hasHimportCoordinator]=
+    !1}v.unbindHimportCoordinator=Yd;function go(r){return ho.has(r)}v.isInternalHimportCommand=go;function So(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(mo(r.args[0]))}v.isHimportControlCommand=So;function zd(r,e){if(!So(e)||r.length===0)return!1;let t=r.map(n=>{let s=new yo.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&qd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
-    Yd;function zd(r){return r.message.toLowerCase().includes("no such fieldset")}});var Eo=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var Kd=nt(),Qd=te(),
-    Xd=Ii(),xe=F(),Jd=Di(),Zd=uo(),_o=dt(),D=(0,xe.Debug)("connection");function So(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&Ud("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}v.interceptHimportControlCommand=
+    zd;function Kd(r){return r.message.toLowerCase().includes("no such fieldset")}});var Ro=g(H=>{"use strict";Object.defineProperty(H,"__esModule",{value:!0});H.readyHandler=H.errorHandler=H.closeHandler=H.connectHandler=void 0;var Qd=nt(),Xd=te(),
+    Jd=Di(),xe=F(),Zd=Li(),eu=fo(),wo=dt(),D=(0,xe.Debug)("connection");function bo(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
-    hello(n),errorHandler:ko})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:ko});r.condition.select&&e.push({kind:"sele\
+    hello(n),errorHandler:_o})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:_o});r.condition.select&&e.push({kind:"sele\
     ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(D("set the connection name [%s]",r.options.connectionName),
     e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(D("set the connection to readonly mode"),
     e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(D("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",Jd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
-    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,_o.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
-    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function bo(r,e){if(e!==
+    "SETINFO","LIB-VER",Zd.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,wo.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
+    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function ko(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
-    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&wo(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function eu(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Zd.
-    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,_o.getHimportBinding)(r)?.coordinator.beginSession(
-    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await bo(So(r),r.condition.protocol)}catch(i){if(!n())return;
-    if(!wo(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
+    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&Eo(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
+    if(a){a(o.reason);continue}throw o.reason}}}function tu(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new eu.
+    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,wo.getHimportBinding)(r)?.coordinator.beginSession(
+    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await ko(bo(r),r.condition.protocol)}catch(i){if(!n())return;
+    if(!Eo(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
      support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),D("server rejected RESP3, downgrading connection to \
-    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await bo(So(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
+    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await ko(bo(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
     if(!n())return;if(!r.options.enableReadyCheck)return s()?H.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=eu;function ko(r){let e=r.
+    connector.check(o)){if(!s())return;H.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}H.connectHandler=tu;function _o(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
-    on 5 and under.`);return}throw r}function wo(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function Cn(r){let e=new Kd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function tu(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(Cn(n));continue}t++}}function ru(r){
+    on 5 and under.`);return}throw r}function Eo(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
+    LO")}function Cn(r){let e=new Qd.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function ru(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(Cn(n));continue}t++}}function nu(r){
     for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(Cn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(Cn(t))):e++}}function nu(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&tu(r.commandQueue),r.offlineQueue.length&&ru(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    e,1),t.reject(Cn(t))):e++}}function su(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&ru(r.commandQueue),r.offlineQueue.length&&nu(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
     r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,D("skip reconnecting since the connection\
      is manually closed."),e();if(typeof r.options.retryStrategy!="function")return D("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
     retryStrategy(++r.retryAttempts);if(typeof n!="number")return D("skip reconnecting because `retryStrategy` doesn't return a number"),e();D("reconnect in %sms",n),
     r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
     typeof s=="number"&&(s<0?D("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(D("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Xd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
-    nu;function su(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=su;function iu(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Qd.default.
+    nd queue..."),r.flushQueue(new Jd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}H.closeHandler=
+    su;function iu(r){return function(e){D("error: %s",e),r.silentEmit("error",e)}}H.errorHandler=iu;function ou(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return Xd.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
     null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
@@ -3106,48 +3108,48 @@ data:
     for(D("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
     t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){D("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}H.readyHandler=iu});var Ro=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(D("connect to db [%d]",e),r.select(e))}}H.readyHandler=ou});var xo=g(Yt=>{"use strict";Object.defineProperty(Yt,"__esModule",{value:!0});Yt.DEFAULT_REDIS_OPTIONS=void 0;Yt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var Mn=g(On=>{"use strict";Object.defineProperty(On,"__esModule",{value:!0});var ou=require("stream"),An=class extends ou.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var Mn=g(On=>{"use strict";Object.defineProperty(On,"__esModule",{value:!0});var au=require("stream"),An=class extends au.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
-    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};On.default=An});var Ao=g(O=>{"use strict";Object.defineProperty(O,"__esModule",{value:!0});O.executeWithAutoPipelining=O.getFirstValueInFlattenedArray=O.shouldUseAutoPipelining=
-    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var To=Pt(),au=Rt(),xo=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
+    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};On.default=An});var Oo=g(O=>{"use strict";Object.defineProperty(O,"__esModule",{value:!0});O.executeWithAutoPipelining=O.getFirstValueInFlattenedArray=O.shouldUseAutoPipelining=
+    O.notAllowedAutoPipelineCommands=O.kCallbacks=O.kExec=void 0;var Po=Pt(),lu=Rt(),To=we(),zt=De();O.kExec=Symbol("exec");O.kCallbacks=Symbol("callbacks");O.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
-    function Po(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
+    function vo(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
     delete(e);let n=t[O.kCallbacks];t[O.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&Po(r,e)})}function lu(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=lu;function vo(r){for(let e=0;e<
-    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,To.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}O.getFirstValueInFlattenedArray=vo;function cu(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
-    if(n.length)return t[n[0]]}return vo(e)}function Co(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(To.noop),(0,xo.default)(
-    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}Co(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[au(`${i}${cu(
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&vo(r,e)})}function cu(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!O.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}O.shouldUseAutoPipelining=cu;function Co(r){for(let e=0;e<
+    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,Po.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
+    0)return n[0]}}O.getFirstValueInFlattenedArray=Co;function du(r,e){if((0,zt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,zt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    if(n.length)return t[n[0]]}return Co(e)}function Ao(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(Po.noop),(0,To.default)(
+    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}Ao(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[lu(`${i}${du(
     t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let d=(0,zt.exists)(t)&&(0,zt.hasFlag)(t,"readonly");o+=d?":read":":write"}if(!r._autoPipelines.
-    has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(Po,r,
-    o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,xo.default)(l,s)}
-    O.executeWithAutoPipelining=Co});var Oo=g(Dn=>{"use strict";Object.defineProperty(Dn,"__esModule",{value:!0});var du=require("crypto"),uu=te(),fu=we(),In=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,du.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends uu.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
+    has(o)){let d=r.pipeline();d[O.kExec]=!1,d[O.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[O.kExec]||(a[O.kExec]=!0,setImmediate(vo,r,
+    o));let l=new Promise(function(d,f){a[O.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,To.default)(l,s)}
+    O.executeWithAutoPipelining=Ao});var Mo=g(Dn=>{"use strict";Object.defineProperty(Dn,"__esModule",{value:!0});var uu=require("crypto"),fu=te(),pu=we(),In=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,uu.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends fu.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,fu.default)(i.promise,s),e.sendCommand(i)}};Dn.default=In});var $n=g(Nn=>{"use strict";Object.defineProperty(Nn,"__esModule",{value:!0});var pu=De(),Kt=Ao(),yu=te(),hu=Oo(),ne=class{constructor(){this.options={},this.scriptsSet=
+    a)}),(0,pu.default)(i.promise,s),e.sendCommand(i)}};Dn.default=In});var $n=g(Nn=>{"use strict";Object.defineProperty(Nn,"__esModule",{value:!0});var yu=De(),Kt=Oo(),hu=te(),mu=Mo(),ne=class{constructor(){this.options={},this.scriptsSet=
     {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return Ln.slice(0)}createBuiltinCommand(e){return{string:ue(null,e,"utf8"),buffer:ue(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new hu.default(t.lua,t.numberOfKeys,this.options.
-    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=Mo(e,e,n,"utf8"),this[e+"Buffer"]=Mo(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},Ln=pu.list.filter(r=>r!=="monitor");Ln.push("sentinel");Ln.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
+    this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let n=new mu.default(t.lua,t.numberOfKeys,this.options.
+    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=Io(e,e,n,"utf8"),this[e+"Buffer"]=Io(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
+    s not implemented')}},Ln=yu.list.filter(r=>r!=="monitor");Ln.push("sentinel");Ln.forEach(function(r){ne.prototype[r]=ue(r,r,"utf8"),ne.prototype[r+"Buffer"]=ue(
     r+"Buffer",r,null)});ne.prototype.call=ue("call","utf8");ne.prototype.callBuffer=ue("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function ue(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
     new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Kt.shouldUseAutoPipelining)(this,r,s)?(0,Kt.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new yu.default(s,n,o,i))}}function Mo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    this.sendCommand(new hu.default(s,n,o,i))}}function Io(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
     return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Kt.shouldUseAutoPipelining)(this,r,e)?(0,Kt.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}Nn.default=ne});var Un=g(qn=>{"use strict";Object.defineProperty(qn,"__esModule",{value:!0});var Bn=Rt(),Io=De(),Do=we(),mu=require("util"),gu=te(),Su=require("buffer"),bu=F(),
-    ku=$n(),_u=dt();function wu(r,e){let t=Bn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Bn(e[s])]!==n)return-1;return t}var fe=class extends ku.
+    this,s,o,i)}}Nn.default=ne});var Un=g(qn=>{"use strict";Object.defineProperty(qn,"__esModule",{value:!0});var Bn=Rt(),Do=De(),Lo=we(),gu=require("util"),Su=te(),bu=require("buffer"),ku=F(),
+    _u=$n(),wu=dt();function Eu(r,e){let t=Bn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Bn(e[s])]!==n)return-1;return t}var fe=class extends _u.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -3155,46 +3157,46 @@ data:
     name==="exec"&&Array.isArray(e[1])){let s=e[1].length;for(let i=0;i<s;i++){if(e[1][i]instanceof Error)continue;let o=this._queue[t-(s-i)];try{e[1][i]=o.transformReply(
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
-    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Io.exists)(l.name,{caseInsensitive:!0})&&(0,Io.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
+    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,Do.exists)(l.name,{caseInsensitive:!0})&&(0,Do.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
     s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,d=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!d&&l[S].name!=="asking"&&
-    (!l[S-1]||l[S-1].name!=="asking")){let L=new gu.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new Su.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),d=l[S].inTransaction}
     let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
     o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
     ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
     [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};qn.default=fe;
-    var Eu=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,Eu.apply(this,arguments)};var Lo=fe.prototype.execBuffer;fe.prototype.execBuffer=
-    (0,mu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),Lo.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
-    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(bu.noop),r&&!this.nodeifiedPromise&&
-    (this.nodeifiedPromise=!0,(0,Do.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
-    0)return this._transactions-=1,Lo.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Do.default)(this.promise,r)),this._queue.length||this.
+    var Ru=fe.prototype.multi;fe.prototype.multi=function(){return this._transactions+=1,Ru.apply(this,arguments)};var No=fe.prototype.execBuffer;fe.prototype.execBuffer=
+    (0,gu.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),No.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");fe.
+    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(ku.noop),r&&!this.nodeifiedPromise&&
+    (this.nodeifiedPromise=!0,(0,Lo.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
+    0)return this._transactions-=1,No.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,Lo.default)(this.promise,r)),this._queue.length||this.
     resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&Bn.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=wu(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,_u.
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=Eu(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,wu.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
     l,d={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=Su.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
+    f.length>=bu.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
     stream.write(Buffer.concat(l))):d.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    d,n);return t.promise}}});var Hn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Ru=[{regex:/^ECHO/i,
+    d,n);return t.promise}}});var Hn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var xu=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function xu(r,e){let t=0;for(let s of Ru)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=xu;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
-    nnel"):require("node:diagnostics_channel")}catch{return}})(),jn=ut&&typeof ut.tracingChannel=="function",No=jn?ut.tracingChannel("ioredis:command"):void 0,$o=jn?
-    ut.tracingChannel("ioredis:batch"):void 0,Bo=jn?ut.tracingChannel("ioredis:connect"):void 0;function Fn(r){return!!r&&r.hasSubscribers!==!1}var qo=()=>{};function Tu(r,e){
-    if(!Fn(No))return r();let t=No.tracePromise(r,e());return t.catch(qo),t}X.traceCommand=Tu;function Pu(r,e){if(!Fn($o))return r();let t=$o.tracePromise(r,e());return t.
-    catch(qo),t}X.traceBatch=Pu;function vu(r,e){return Fn(Bo)?Bo.tracePromise(r,e()):r()}X.traceConnect=vu});var jo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Wn=F(),Vn=we(),Uo=Un(),Cu=Hn();function Au(r){r.
-    pipeline=function(n){let s=new Uo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
-    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Uo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
+    args:-1}];function Tu(r,e){let t=0;for(let s of xu)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Tu;var ut=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    nnel"):require("node:diagnostics_channel")}catch{return}})(),jn=ut&&typeof ut.tracingChannel=="function",$o=jn?ut.tracingChannel("ioredis:command"):void 0,Bo=jn?
+    ut.tracingChannel("ioredis:batch"):void 0,qo=jn?ut.tracingChannel("ioredis:connect"):void 0;function Fn(r){return!!r&&r.hasSubscribers!==!1}var Uo=()=>{};function Pu(r,e){
+    if(!Fn($o))return r();let t=$o.tracePromise(r,e());return t.catch(Uo),t}X.traceCommand=Pu;function vu(r,e){if(!Fn(Bo))return r();let t=Bo.tracePromise(r,e());return t.
+    catch(Uo),t}X.traceBatch=vu;function Cu(r,e){return Fn(qo)?qo.tracePromise(r,e()):r()}X.traceConnect=Cu});var Fo=g(Qt=>{"use strict";Object.defineProperty(Qt,"__esModule",{value:!0});Qt.addTransactionSupport=void 0;var Wn=F(),Vn=we(),jo=Un(),Au=Hn();function Ou(r){r.
+    pipeline=function(n){let s=new jo.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
+    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new jo.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
     isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Wn.noop),(0,Vn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
     L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let d=Math.max(i.length-2,0),f=()=>o.
     call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
     it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Wn.wrapMultiResult)(S[1])}),y="\
-    _buildBatchContext"in this.redis?(0,Cu.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Vn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    _buildBatchContext"in this.redis?(0,Au.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Vn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Vn.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Wn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Au});var Fo=g(Gn=>{"use strict";Object.defineProperty(Gn,"__esModule",{value:!0});function Ou(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Gn.default=Ou});var Wo=g((Uy,Ho)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    isArray(s)&&(s=(0,Wn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Ou});var Ho=g(Gn=>{"use strict";Object.defineProperty(Gn,"__esModule",{value:!0});function Mu(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Gn.default=Mu});var Vo=g((jy,Wo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}A.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};A.prototype.get=function(e){return this.peekAt(e)};A.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};A.prototype.
     peekFront=function(){return this.peek()};A.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(A.prototype,"length",{get:function(){return this.
@@ -3228,13 +3230,13 @@ data:
     _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};A.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};A.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Ho.exports=A});var tt=g(Kn=>{"use strict";var Yo;Object.defineProperty(Kn,"__esModule",{value:!0});var Vo=De(),zo=require("events"),Yn=we(),Mu=kr(),me=te(),Iu=Ri(),Du=Ot(),pe=Eo(),
-    Ko=Ro(),Lu=Mn(),Nu=jo(),se=F(),zn=Hn(),$u=Fo(),Bu=$n(),ye=Pt(),We=dt(),qu=dt(),Go=Wo(),he=(0,se.Debug)("redis"),ge=class r extends Bu.default{static createClient(...e){
+    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Wo.exports=A});var tt=g(Kn=>{"use strict";var zo;Object.defineProperty(Kn,"__esModule",{value:!0});var Go=De(),Ko=require("events"),Yn=we(),Iu=kr(),me=te(),Du=xi(),Lu=Ot(),pe=Ro(),
+    Qo=xo(),Nu=Mn(),$u=Fo(),se=F(),zn=Hn(),Bu=Ho(),qu=$n(),ye=Pt(),We=dt(),Uu=dt(),Yo=Vo(),he=(0,se.Debug)("redis"),ge=class r extends qu.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
-    manuallyClosing=!1,this[Yo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),zo.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,qu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
+    manuallyClosing=!1,this[zo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Ko.EventEmitter.call(this),this.options.himportFieldsets=
+    (0,Uu.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,We.bindHimportCoordinator)(this,new We.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new Du.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Iu.StandaloneConnector(this.options);this.options.
+    options.sentinels){let s=new Lu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new Du.StandaloneConnector(this.options);this.options.
     scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(ye.
     noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,zn.traceConnect)(()=>this._connect(),
     ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Yn.default)(t,e)}_connect(){
@@ -3257,7 +3259,7 @@ data:
      be used")),e.promise;if(typeof this.options.commandTimeout=="number"&&e.setTimeout(this.options.commandTimeout),!t&&this[We.hasHimportCoordinator]&&(0,We.interceptHimportCommand)(
     this,e,this.status==="ready",()=>{this.sendCommand(e)}))return e.promise;let n=this.getBlockingTimeoutInMs(e),s=this.status==="ready"||!t&&this.status==="connec\
     t"&&this.condition?.handshake&&(me.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,We.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
-    handshake&&(0,Vo.exists)(e.name,{caseInsensitive:!0})&&(0,Vo.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
+    handshake&&(0,Go.exists)(e.name,{caseInsensitive:!0})&&(0,Go.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
     _writableState&&this.stream._writableState.ended&&(s=!1):s=!1,s)he.enabled&&he("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
     name,e.args),t?"isPipeline"in t&&t.isPipeline?t.write(e.toWritable(t.destination.redis.stream)):t.write(e.toWritable(t)):this.stream.write(e.toWritable(this.stream)),
     this.commandQueue.push({command:e,stream:t,select:this.condition.select}),n!==void 0&&e.setBlockingTimeout(n),me.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
@@ -3268,7 +3270,7 @@ data:
     e.setBlockingTimeout(i)}}if(e.name==="select"&&(0,se.isInt)(e.args[0])){let i=parseInt(e.args[0],10);this.condition.select!==i&&(this.condition.select=i,this.emit(
     "select",i),he("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,zn.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
     e)))}getBlockingTimeoutInMs(e){if(!me.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let n=e.
-    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??Ko.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
+    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??Qo.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
     if(typeof this.options.blockingTimeout=="number"&&this.options.blockingTimeout>0)return this.options.blockingTimeout}setSocketTimeout(){let e=this.stream;this.socketTimeoutTimer=
     setTimeout(()=>{e.destroy(new Error(`Socket timeout. Expecting data, but didn't receive any in ${this.options.socketTimeout}ms.`)),this.socketTimeoutTimer=void 0},
     this.options.socketTimeout),e.once("data",()=>{clearTimeout(this.socketTimeoutTimer),this.socketTimeoutTimer=void 0,this.commandQueue.length!==0&&this.setSocketTimeout()})}scanStream(e){
@@ -3288,12 +3290,12 @@ data:
     batchMode:"MULTI",batchSize:e,database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_getDescription(){let e;return"path"in this.options&&
     this.options.path?e=this.options.path:this.stream&&this.stream.remoteAddress&&this.stream.remotePort?e=this.stream.remoteAddress+":"+this.stream.remotePort:"hos\
     t"in this.options&&this.options.host?e=this.options.host+":"+this.options.port:e="",this.options.connectionName&&(e+=` (${this.options.connectionName})`),e}resetCommandQueue(){
-    this.commandQueue=new Go}resetOfflineQueue(){this.offlineQueue=new Go}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
+    this.commandQueue=new Yo}resetOfflineQueue(){this.offlineQueue=new Yo}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
     "u"))if(typeof i=="object")(0,ye.defaults)(t,i);else if(typeof i=="string")(0,ye.defaults)(t,(0,se.parseURL)(i)),i.startsWith("rediss://")&&(n=!0);else if(typeof i==
     "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,ye.defaults)(t,{tls:!0}),(0,ye.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
     only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){he.enabled&&he("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Lu.default({objectMode:!0,key:t,redis:this,
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new Nu.default({objectMode:!0,key:t,redis:this,
     command:e,...n})}flushQueue(e,t){t=(0,ye.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
@@ -3301,158 +3303,158 @@ data:
     "string")return e(null,s);let i={},o=s.split(`\r
     `);for(let a=0;a<o.length;++a){let[l,...d]=o[a].split(":"),f=d.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
     1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;he("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};Yo=We.hasHimportCoordinator;ge.Cluster=Mu.default;ge.Command=me.default;ge.defaultOptions=Ko.DEFAULT_REDIS_OPTIONS;
-    (0,$u.default)(ge,zo.EventEmitter);(0,Nu.addTransactionSupport)(ge.prototype);Kn.default=ge});var Qn=g((C,Xo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
-    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Xo.exports=tt().default;var Uu=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
-    return Uu.default}});var ju=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return ju.default}});var Fu=kr();Object.defineProperty(C,"Cluster",
-    {enumerable:!0,get:function(){return Fu.default}});var Hu=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return Hu.default}});var Wu=Mn();
-    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Wu.default}});var Vu=Un();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
-    return Vu.default}});var Gu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Gu.default}});var Qo=Ot();Object.defineProperty(
-    C,"SentinelConnector",{enumerable:!0,get:function(){return Qo.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Qo.SentinelIterator}});
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(ye.noop)}};zo=We.hasHimportCoordinator;ge.Cluster=Iu.default;ge.Command=me.default;ge.defaultOptions=Qo.DEFAULT_REDIS_OPTIONS;
+    (0,Bu.default)(ge,Ko.EventEmitter);(0,$u.addTransactionSupport)(ge.prototype);Kn.default=ge});var Qn=g((C,Jo)=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.print=C.ReplyError=C.SentinelIterator=C.SentinelConnector=C.AbstractConnector=
+    C.Pipeline=C.ScanStream=C.Command=C.Cluster=C.Redis=C.default=void 0;C=Jo.exports=tt().default;var ju=tt();Object.defineProperty(C,"default",{enumerable:!0,get:function(){
+    return ju.default}});var Fu=tt();Object.defineProperty(C,"Redis",{enumerable:!0,get:function(){return Fu.default}});var Hu=kr();Object.defineProperty(C,"Cluster",
+    {enumerable:!0,get:function(){return Hu.default}});var Wu=te();Object.defineProperty(C,"Command",{enumerable:!0,get:function(){return Wu.default}});var Vu=Mn();
+    Object.defineProperty(C,"ScanStream",{enumerable:!0,get:function(){return Vu.default}});var Gu=Un();Object.defineProperty(C,"Pipeline",{enumerable:!0,get:function(){
+    return Gu.default}});var Yu=Ct();Object.defineProperty(C,"AbstractConnector",{enumerable:!0,get:function(){return Yu.default}});var Xo=Ot();Object.defineProperty(
+    C,"SentinelConnector",{enumerable:!0,get:function(){return Xo.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Xo.SentinelIterator}});
     C.ReplyError=nt().ReplyError;Object.defineProperty(C,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function Yu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=Yu});var xp={};Xl(xp,{BASIC_CHECKS:()=>Vl});module.exports=Jl(xp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
+    be used.")}});function zu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=zu});var Tp={};Jl(Tp,{BASIC_CHECKS:()=>Gl});module.exports=Zl(Tp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
     function I(r){return r.length===0?"none":r.join(", ")}async function V(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new E(I(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[R(o.reason)]:[]);if(i.length>0)throw new _(
-    I(i))}function R(r){return r instanceof Error?r.message:String(r)}function ws(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function Es(r){let e;return t=>{t!==e&&r(t),e=t}}var Os=require("node:fs"),Ms=require("node:net");var Zl={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ec("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
+    I(i))}function R(r){return r instanceof Error?r.message:String(r)}function Es(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}function Rs(r){let e;return t=>{t!==e&&r(t),e=t}}var Ms=require("node:fs"),Is=require("node:net");var ec={downAfter:Ae("DOWN_AFTER_MS",1,100),failoverTimeout:Ae("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:tc("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ae("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Ae("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:Ae("MAX_LAG",1e3),flowControl:Oe("FLOW_CONTROL"),strict:Oe("STRICT"),holdsReplies:Oe("HOLDS_REPLIES"),syncsWrites:Oe("SYNCS_WRITES"),detectNodeLoss:Oe("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Oe("SWITCH_OVER_ON_SLOW_DISK"),grace:Ae("GRACE",1e3,1)};function Ae(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(
-    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function ec(r,e){return{variable:r,write:t=>t,read:t=>t.
-    oneOf(r,e)}}var Cp=Object.keys(Zl);var xs=require("node:net"),Ts=require("node:tls");function j(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
-    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function Ps({user:r,
-    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function vs(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var tc=1e4,
-    Rs=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:Rs,callback:a=>(n?.(Rs.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:tc};return t?(0,Ts.connect)({...o,...t}):(0,xs.connect)(o)}var rc=["ECONNRESET","ECONNABORTED","EPIPE"],nc=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],sc=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Cs(r,e){if(r instanceof AggregateError)return ic(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    rc.includes(t)?{kind:"refused",message:n}:sc.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function ic(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!nc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:t}}var Qe=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Is(r,e){let t=new pr(r),n=e(t);if(t.problems.
-    length>0)throw new Qe(t.problems);return n}function Ds(r){return(0,Os.readFileSync)(r,"utf8").replace(/\n+$/,"")}var pr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
+    r,t,864e5/e)*e}}function Oe(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function tc(r,e){return{variable:r,write:t=>t,read:t=>t.
+    oneOf(r,e)}}var Ap=Object.keys(ec);var Ts=require("node:net"),Ps=require("node:tls");function j(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function vs({user:r,
+    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Cs(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var rc=1e4,
+    xs=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,tls:t},n){let o={host:r,port:e,onread:n&&{buffer:xs,callback:a=>(n?.(xs.subarray(0,a)),!0)},noDelay:!0,
+    keepAlive:!0,keepAliveInitialDelay:rc};return t?(0,Ps.connect)({...o,...t}):(0,Ts.connect)(o)}var nc=["ECONNRESET","ECONNABORTED","EPIPE"],sc=["EADDRNOTAVAIL","\
+    EAFNOSUPPORT","ENETUNREACH"],ic=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function As(r,e){if(r instanceof AggregateError)return oc(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    nc.includes(t)?{kind:"refused",message:n}:ic.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function oc(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!sc.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:t}}var Qe=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Ds(r,e){let t=new pr(r),n=e(t);if(t.problems.
+    length>0)throw new Qe(t.problems);return n}function Ls(r){return(0,Ms.readFileSync)(r,"utf8").replace(/\n+$/,"")}var pr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
     "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>fr(s).length>
-    0&&fr(s).every(oc),n=fr(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    0&&fr(s).every(ac),n=fr(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
     osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>j(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function fr(r){return r.split(" ").filter(e=>e!=="")}function oc(r){return(0,Ms.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
-    test(r)}var Ls="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,Ns=15e3,wt=6e4,$s=300,yr=7,Bs={switchover:60,observe:300},qs={min:10,max:600},hr={default:4,max:8},Us=50,js=200,Fs=6e4,G={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},$p=G.promotable+G.flowing+4e4+2*G.readBack;var ac=["verify","switchover","observe"];function Ws(r){let e={MODE:"verify",READY_TIMEOUT:`${$s}`};return Is({...e,...r},t=>{let n=t.oneOf("MODE",ac),s=Hs(t,"P\
+    "but is not set":`got '${s}'`}`),"")}};function fr(r){return r.split(" ").filter(e=>e!=="")}function ac(r){return(0,Is.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    test(r)}var Ns="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,$s=15e3,wt=6e4,Bs=300,yr=7,qs={switchover:60,observe:300},Us={min:10,max:600},hr={default:4,max:8},js=50,Fs=200,Hs=6e4,G={promotable:15e3,
+    flowing:1e4,steady:1e3,readBack:3e4},Bp=G.promotable+G.flowing+4e4+2*G.readBack;var lc=["verify","switchover","observe"];function Vs(r){let e={MODE:"verify",READY_TIMEOUT:`${Bs}`};return Ds({...e,...r},t=>{let n=t.oneOf("MODE",lc),s=Ws(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
-    , digits, '.', '-', '_'"),sentinels:lc(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:cc(t),servers:t.number("EXPECTED_SERVER\
+    , digits, '.', '-', '_'"),sentinels:cc(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:dc(t),servers:t.number("EXPECTED_SERVER\
     S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),agentPort:t.has("AGENT_P\
     ORT")?t.number("AGENT_PORT",1):void 0,memberAgents:t.has("MEMBER_AGENTS")?t.addresses("MEMBER_AGENTS"):void 0,user:t.optional("USER_NAME"),password:s,sentinelPassword:t.
-    has("SENTINEL_PASSWORD_FILE")?Hs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?fc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
-    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?dc(t):void 0,drill:n==="switchover"||n===
-    "observe"?uc(t,n):void 0}})}function lc(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
-    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function cc(r){return[
-    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function dc(r){return{
-    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function uc(r,e){let{min:t,max:n}=qs;return{mode:e,limitSeconds:r.has(
-    "DRILL_LIMIT")?r.number("DRILL_LIMIT",t,n):Bs[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,hr.max):hr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
-    function fc(r){let e=t=>Vs(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Hs(r,e){let t=r.passwordFile(e),
-    n=Vs(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Vs(r,e,t){try{return t?Ds(t):void 0}catch(n){
-    r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}function Gs(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function mr(r,e,t){return Gs([r,e,t],{widths:[5,14],gap:" "})}var Xe=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    has("SENTINEL_PASSWORD_FILE")?Ws(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?pc(t):void 0,externalHost:t.optional("EXTERNAL_HOST"),readyTimeoutSeconds:t.
+    number("READY_TIMEOUT",1),compareKeys:t.has("COMPARE_KEYS")?t.number("COMPARE_KEYS",1):void 0,receiving:t.has("AGENTS")?uc(t):void 0,drill:n==="switchover"||n===
+    "observe"?fc(t,n):void 0}})}function cc(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(w)).size;return n>0&&t>0&&
+    (n!==t||e.length!==t)&&r.problems.push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function dc(r){return[
+    "sentinel","master","read"].flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function uc(r){return{
+    agents:r.addresses("AGENTS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function fc(r,e){let{min:t,max:n}=Us;return{mode:e,limitSeconds:r.has(
+    "DRILL_LIMIT")?r.number("DRILL_LIMIT",t,n):qs[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,hr.max):hr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
+    function pc(r){let e=t=>Gs(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Ws(r,e){let t=r.passwordFile(e),
+    n=Gs(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function Gs(r,e,t){try{return t?Ls(t):void 0}catch(n){
+    r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}function Ys(r,{widths:e=[],isRightAligned:t,gap:n="  "}){return r.map((i,o)=>{let a=e[o]??0;return t?.(o)?i.padStart(a):i.padEnd(a)}).join(n).trimEnd()}function mr(r,e,t){return Ys([r,e,t],{widths:[5,14],gap:" "})}var Xe=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};function Z(r,e,t){let n;return new Promise((s,i)=>{let o=setTimeout(()=>s(void 0),Math.max(0,r)),a=()=>i(t?.reason);
-    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var rr=_s(Qn(),1);function Jo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
+    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var rr=ws(Qn(),1);function Zo(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r\
 
     `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
     `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
-    `,n,"latin1")}return t.subarray(0,n)}function Zo(r){return`*${r.length}\r
+    `,n,"latin1")}return t.subarray(0,n)}function ea(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function W(r){return Array.isArray(r)}function ea(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    `).join("")}`}function W(r){return Array.isArray(r)}function ta(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Se(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var zu={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ta=32,Ku=64*1024,Qu={"+":r=>r,"-":r=>({
-    error:r}),":":Zu,"(":r=>r,",":ef,"#":r=>r==="t"?1:0,_:()=>null},Xu=["$","!","="],Ju={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},ra=13,na=10,Xt=class{constructor(e,t=zu,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(r.afterMs)} ms`}var Ku={replyBytes:67108864,lineBytes:65536,depth:16},q=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ra=32,Qu=64*1024,Xu={"+":r=>r,"-":r=>({
+    error:r}),":":ef,"(":r=>r,",":tf,"#":r=>r==="t"?1:0,_:()=>null},Ju=["$","!","="],Zu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},na=13,sa=10,Xt=class{constructor(e,t=Ku,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
-    na,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==ra)throw new q("a line does not end in CR LF");let l=String.
+    sa,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new q(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==na)throw new q("a line does not end in CR LF");let l=String.
     fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==ra||a[l+s+1]!==na)throw new q("a bulk \
+    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==na||a[l+s+1]!==sa)throw new q("a bulk \
     string is longer than its declared length");let d=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),i}parseLine(e,t){let n=Qu[e]?.(t),s=Ju[e];if(n!==void 0)this.add(n);else if(Xu.includes(e))this.startBulk(e,sa(t));else if(s)this.startList(s.kind,s.per*sa(
+    4):d),i}parseLine(e,t){let n=Xu[e]?.(t),s=Zu[e];if(n!==void 0)this.add(n);else if(Ju.includes(e))this.startBulk(e,ia(t));else if(s)this.startList(s.kind,s.per*ia(
     t));else throw new q(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new q(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new q(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ta),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(ta),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+     deep`);if(e==="push"&&this.open.length>0)throw new q("a push message inside a reply");t<0?this.add(null):(this.count(ra),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(ra),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new q(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Ku&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Zu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function ef(r){
-    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function sa(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var ia=["subscribe","psubscribe","ssubscribe"],tf=["message","pmessage","smessage"],rf=["CLIENT","REPLY","SKIP"],nf=1e3,sf=1e4,z=class r{constructor(e,t){this.endpoint=
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Qu&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function ef(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new q(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function tf(r){
+    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function ia(r){if(!/^(-1|\d{1,15})$/.test(r))throw new q(
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var oa=["subscribe","psubscribe","ssubscribe"],rf=["message","pmessage","smessage"],nf=["CLIENT","REPLY","SKIP"],sf=1e3,of=1e4,z=class r{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Xt((n,s)=>this.receive(n,s),t.
-    limits,t.encoding),this.socket=Me(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Cs(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    limits,t.encoding),this.socket=Me(e,n=>this.take(n)),this.socket.on("error",n=>this.end(As(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??sf)){let o=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(rf,n),new Promise(o=>this.enqueue(e,o,t))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??of)){let o=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(nf,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=nf}=this.endpoint,n=Ps(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&vs(s.message);s.kind==="reply"||i?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=sf}=this.endpoint,n=vs(this.endpoint);this.connectTimer=new Xe(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Cs(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
-    let s=performance.now(),i=ia.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Xn(o,{kind:"silent",
+    let s=performance.now(),i=oa.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Xn(o,{kind:"silent",
     afterMs:performance.now()-s});o.timer=new Xe(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(of)?e.map(Zo).join(""):Jo(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(af)?e.map(ea).join(""):Zo(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof q))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=W(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&ia.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(W(e)&&(t||this.subscribed&&tf.includes(String(n)))){this.options.onPush?.(e);return}let i=af(e);s&&2*++this.replied>=this.pending.length&&(this.
+    ended)return;let n=W(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&oa.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(W(e)&&(t||this.subscribed&&rf.includes(String(n)))){this.options.onPush?.(e);return}let i=lf(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Xn(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Xn(t,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Jn(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=z.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
-    close(),o}function of(r){return r.every(e=>typeof e=="string")}function Xn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function af(r){
-    return typeof r!="object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:ea(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=lf(n);e.push({host:s.get("ip")??"",port:Zn(s,"port",0),state:s.get("state")??"",
-    offset:Zn(s,"offset",0),lagMs:cf(s,"lag")})}return e}function lf(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Zn(r,e,t){let n=Number(r.get(e)??
-    Number.NaN);return Number.isNaN(n)?t:n}function cf(r,e){let t=Zn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function oa(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function es(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
+    close(),o}function af(r){return r.every(e=>typeof e=="string")}function Xn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function lf(r){
+    return typeof r!="object"||r===null||W(r)?{kind:"reply",reply:r}:{kind:ta(r.error),message:r.error}}function Ve(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Jt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=cf(n);e.push({host:s.get("ip")??"",port:Zn(s,"port",0),state:s.get("state")??"",
+    offset:Zn(s,"offset",0),lagMs:df(s,"lag")})}return e}function cf(r){return new Map(r.split(",").map(e=>e.split("=",2)))}function Zn(r,e,t){let n=Number(r.get(e)??
+    Number.NaN);return Number.isNaN(n)?t:n}function df(r,e){let t=Zn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function aa(r){let e=new Map;for(let[t,n]of r){let s=Number(/^keys=(\d+)/.exec(n)?.[1]);/^db\d+$/.test(t)&&s>0&&e.set(Number(t.slice(2)),s)}return e}function es(r){return{replicationId:r.get("master_replid")??"",offset:Number(r.get("master_repl_offset"))}}var Zt=class{constructor(e,t){this.connection=e;this.timeoutMs=t}connection;timeoutMs;get endpoint(){return this.connection.endpoint}get address(){return w(this.
     endpoint)}ask(...e){return this.execute(e)}async execute(e){let t=await this.send(e);if(t.kind==="reply")return t.reply;throw this.errorFor(t,e)}send(e){return this.
     connection.send(e,this.timeoutMs)}async info(e){return Ve(String(await this.ask("INFO",e)))}close(){this.connection.close()}errorFor(e,t){return new Error(`${t.
     slice(0,2).join(" ")} failed on ${this.address}: ${Se(e)}.`)}};var be=class extends Error{},ke=class extends Error{},ft=class extends Zt{errorFor(e){return Te(e,this.address)}async errorOf(...e){let t=await this.send(e);if(t.
     kind==="reply")return;let n=Te(t,this.address);if(n instanceof ke)return n.message;throw n}};function er(r,e){if(r.kind==="reply")return r.reply;throw Te(r,e)}function Te(r,e){
     switch(r.kind){case"silent":return new be(`${e}: ${pt(r.message)}`);case"refused":case"untrusted":return new be(`${e}: ${r.message}`);default:return new ke(r.message)}}
     function pt(r){return r??`no reply within ${P/1e3} s`}function ie(r,{user:e,password:t,tls:n},s){let i=z.open({...r,user:e,password:t,tls:n,connectTimeoutMs:P});
-    return ts(new ft(i,P),s)}async function ts(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return V(r,s=>ie(s,e,n),t)}function rs(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:d})=>({host:l,port:d})),
-    name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},failoverDetector:!0}}
-    var yt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new rr.Redis({...rs(e),lazyConnect:!0,retryStrategy:null,
-    maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:P,commandTimeout:P,sentinelCommandTimeout:P,sentinelRetryStrategy:()=>null,sentinelReconnectStrategy:()=>null}),
-    this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),await this.redis.call(e,...t)}catch(n){
-    throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(2*P,e))throw new Error("connecting \
-    timed out")}explained(e){let n=!tr(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(tr(n))return new ke(n.message);let s=/timed? ?out/i.
-    test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var aa=require("node:crypto");var nr="redis-sentinel:",yh=`${nr}agent:mark`,hh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,aa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
-    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ha=require("node:timers/promises");var fa=require("node:dns/promises");function df(r){let e=ss(r),t=n=>Number(e.get(n)??-1);return{master:is(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
+    return ts(new ft(i,P),s)}async function ts(r,e){try{return await e(r)}finally{r.close()}}function Pe(r,e,t,n){return V(r,s=>ie(s,e,n),t)}function rs(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{disableClientInfo:!0,sentinels:t.map(({host:l,port:d})=>({
+    host:l,port:d})),name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},
+    failoverDetector:!0}}var yt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new rr.Redis({...rs(e),lazyConnect:!0,
+    retryStrategy:null,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:P,commandTimeout:P,sentinelCommandTimeout:P,sentinelRetryStrategy:()=>null,
+    sentinelReconnectStrategy:()=>null}),this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),
+    await this.redis.call(e,...t)}catch(n){throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(
+    2*P,e))throw new Error("connecting timed out")}explained(e){let n=!tr(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(tr(n))
+    return new ke(n.message);let s=/timed? ?out/i.test(R(n))?pt():R(n);return new be(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var la=require("node:crypto");var nr="redis-sentinel:",hh=`${nr}agent:mark`,mh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,la.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
+    e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ma=require("node:timers/promises");var pa=require("node:dns/promises");function uf(r){let e=ss(r),t=n=>Number(e.get(n)??-1);return{master:is(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function uf(r){return W(r)?r.map(e=>is(ss(e))):[]}function ff(r){return(W(r)?r.map(ss):[]).map(t=>({...is(t),priority:Number(
+    get("role-reported")==="slave"||void 0}}function ff(r){return W(r)?r.map(e=>is(ss(e))):[]}function pf(r){return(W(r)?r.map(ss):[]).map(t=>({...is(t),priority:Number(
     t.get("slave-priority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?","")}))}function ns(r){if(!W(r)||typeof r[0]!=
     "string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function sr(r,e,t){let n=d=>r.send(["SENTINEL",d,e],t),s=await Promise.all(
-    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...df(o),replicas:ff(a),
-    otherSentinels:uf(l)}}function ss(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function is(r){return{id:r.
-    get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var la=500;async function ca(r,e,t){
+    ["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],l=[]]=i;return{...uf(o),replicas:pf(a),
+    otherSentinels:ff(l)}}function ss(r){let e=new Map;if(W(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));return e}function is(r){return{id:r.
+    get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}var ca=500;async function da(r,e,t){
     let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};let a=["SENTINEL","GET-MASTER-ADDR-\
-    BY-NAME",n],l=await(t?.(i,a,la)??Jn(o,a,la)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=ns(l.reply);return f?
-    pf(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function pf(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
+    BY-NAME",n],l=await(t?.(i,a,ca)??Jn(o,a,ca)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${Se(l)}`};let f=ns(l.reply);return f?
+    yf(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function yf(r){let e=z.open(r),t=await e.send(["ROLE"],r.connectTimeoutMs??
     1e3);if(t.kind==="reply"&&W(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.kind!=="reply"?{...t,message:`${n}: ${Se(t)}`}:
-    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>ua(n,{...r,password:r.sentinelPassword},s=>hf(s,r.masterName)))),t=await Promise.all(pa({sentinels:e}).
-    map(n=>ua(n,r,mf)));return{sentinels:e,servers:await yf(t)}}async function yf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
-    if(!r.some(t))return[...r];let n=await Promise.all(e.map(da));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await da(s.view.follows));
-    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function da(r){let{host:e="",port:t=0}=j(r)??{},{address:n}=await(0,fa.lookup)(e).catch(()=>({address:e}));
-    return w({host:n,port:t})}function M({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=pa(r);if(e.length===0)throw new _(
-    "the Sentinels no longer report any server addresses");return e}function pa(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(w)??[]);return[...new Set([
-    ...M(r),...e])].map(j).filter(n=>n!==void 0)}async function ua(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
-    s).replace(`${n}: `,"")}}}async function hf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
+    {kind:"error",message:`${n} is not master`}}async function ve(r){let e=await Promise.all(r.sentinels.map(n=>fa(n,{...r,password:r.sentinelPassword},s=>mf(s,r.masterName)))),t=await Promise.all(ya({sentinels:e}).
+    map(n=>fa(n,r,gf)));return{sentinels:e,servers:await hf(t)}}async function hf(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    if(!r.some(t))return[...r];let n=await Promise.all(e.map(ua));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await ua(s.view.follows));
+    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ua(r){let{host:e="",port:t=0}=j(r)??{},{address:n}=await(0,pa.lookup)(e).catch(()=>({address:e}));
+    return w({host:n,port:t})}function M({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=ya(r);if(e.length===0)throw new _(
+    "the Sentinels no longer report any server addresses");return e}function ya(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(w)??[]);return[...new Set([
+    ...M(r),...e])].map(j).filter(n=>n!==void 0)}async function fa(r,e,t){let n=w(r);try{return{address:n,view:await ie(r,e,t)}}catch(s){return{address:n,failure:R(
+    s).replace(`${n}: `,"")}}}async function mf(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),sr(
     r,e,P),t("CKQUORUM",e)]),a=ns(er(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Te(i,r.address);return{...i,
-    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function mf(r){let[e,t]=await Promise.all([r.ask("\
+    id:String(er(n,r.address)),named:w(a),ckquorumReply:o.kind==="error"?o.message:String(er(o,r.address))}}async function gf(r){let[e,t]=await Promise.all([r.ask("\
     ROLE"),r.ask("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Ve(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?w({host:s,port:i}):
     "",link:a?o:"",online:Jt(l).filter(({state:f})=>n==="master"&&f==="online").map(w),goodReplicas:d===void 0?void 0:Number(d)}}function _e({flags:r}){let e=["s_do\
-    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ma=50,gf=2,Sf=1e4,bf=100,kf=`
+    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var ga=50,Sf=2,bf=1e4,kf=100,_f=`
     local key, limit = KEYS[1], 256
     local function read(command, ...) return redis.call(command, key, ...) end
     local kind, length, items = read('TYPE').ok, 0, {}
@@ -3468,76 +3470,75 @@ data:
         table.sort(items)
       end
     end
-    return redis.sha1hex(cmsgpack.pack(kind, read('PEXPIRETIME'), length, items))`;async function ga({survey:r,settings:e}){let{compareKeys:t=0}=e,n=await r(),s=J(n),
-    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await V(o,a=>_f(i,a,e,t),{expected:"the same data \
+    return redis.sha1hex(cmsgpack.pack(kind, read('PEXPIRETIME'), length, items))`;async function Sa({survey:r,settings:e}){let{compareKeys:t=0}=e,n=await r(),s=J(n),
+    i=s.find(a=>w(a)===M(n)[0]);if(!i)throw new _("no Sentinel reports a master");let o=s.filter(a=>a!==i);return await V(o,a=>wf(i,a,e,t),{expected:"the same data \
     on every server",fix:"check which value is right. If it is the master's, see docs/verification.md#compare-the-data"}),`a sample of up to ${t} keys is equal on t\
-    he master and ${o.length} replicas`}async function _f(r,e,t,n){let[s,i]=[ya(r,t),ya(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of wf(o,n/2)){await Promise.
-    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await xf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,bf))} in database ${a} dif\
-    fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function ya(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:P};
-    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*wf(r,e){let t=oa(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
-    await r.ask("SELECT",String(s));let a=(await(n<=e?Ef(r,e):Rf(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
-    0,ma)}}}async function Ef(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ma));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function Rf(r,e){
-    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function xf(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
-    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await Tf(r,e,a))return a}async function Tf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
-    all([ir(r,t),r.ask("PTTL",t)]);await Pf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
-    (s<0||s>=Sf)}async function Pf(r,e){let t=es(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=es(
-    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ha.setTimeout)(gf)}throw new _(`${e.address} did not catch up with the master wi\
-    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",kf,"1",e)}var Sa=8379;var ba=8381;var os=6380,as=6381;var vf="127.0.2.";function ka(r){return r.replace(/^::ffff:/,"").startsWith(vf)}function _a(r){return r.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Cf(t("\
-    addr")),field:t}})}function Cf(r){return r.replace(/:\d+$|[[\]]/g,"")}var wa="backup";var Ea=20;async function xa({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${os} for the master and ${as} for replicas`,
+    he master and ${o.length} replicas`}async function wf(r,e,t,n){let[s,i]=[ha(r,t),ha(e,t)];try{for(let o of[s,i])for await(let{database:a,keys:l}of Ef(o,n/2)){await Promise.
+    all([s,i].map(y=>y.ask("SELECT",String(a))));let d=await Tf(s,i,l);if(!d)continue;return`the key ${JSON.stringify(d.toString("utf8",0,kf))} in database ${a} dif\
+    fers between ${s.address} and ${i.address}`}return}finally{s.close(),i.close()}}function ha(r,{user:e,password:t,tls:n}){let s={...r,user:e,password:t,tls:n,connectTimeoutMs:P};
+    return new ft(z.open(s,{encoding:"latin1"}),P)}async function*Ef(r,e){let t=aa(await r.info("keyspace")),n=[...t.values()].reduce((s,i)=>s+i,0);for(let[s,i]of t){
+    await r.ask("SELECT",String(s));let a=(await(n<=e?Rf(r,e):xf(r,Math.ceil(e*i/n)))).map(l=>Buffer.from(l,"latin1"));for(;a.length>0;)yield{database:s,keys:a.splice(
+    0,ga)}}}async function Rf(r,e){let t=[],n="0";do{let[s,i]=await r.ask("SCAN",n,"COUNT",String(ga));t.push(...i),n=s}while(n!=="0"&&t.length<e);return t}async function xf(r,e){
+    return(await Promise.all(Array.from({length:e},()=>r.ask("RANDOMKEY")))).filter(n=>n!==null)}async function Tf(r,e,t){let n=o=>Promise.all(t.map(a=>ir(o,a))),[s,
+    i]=await Promise.all([n(r),n(e)]);for(let[o,a]of t.entries())if(s[o]!==i[o]&&await Pf(r,e,a))return a}async function Pf(r,e,t){await r.ask("WATCH",t);let[n,s]=await Promise.
+    all([ir(r,t),r.ask("PTTL",t)]);await vf(r,e);let i=await ir(e,t),[o,,a]=await Promise.all([ir(r,t),r.ask("MULTI"),r.ask("EXEC")]);return i!==n&&o===n&&a!==null&&
+    (s<0||s>=bf)}async function vf(r,e){let t=es(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=es(
+    await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ma.setTimeout)(Sf)}throw new _(`${e.address} did not catch up with the master wi\
+    thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",_f,"1",e)}var ba=8379;var ka=8381;var os=6380,as=6381;var Cf="127.0.2.";function _a(r){return r.replace(/^::ffff:/,"").startsWith(Cf)}function wa(r){return r.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Af(t("\
+    addr")),field:t}})}function Af(r){return r.replace(/:\d+$|[[\]]/g,"")}var Ea="backup";var ls="aUTH";var Ra=20;async function Ta({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r,n={expected:`port ${os} for the master and ${as} for replicas`,
     fix:"wait until the rolling update to the durable profile has replaced every pod"};return await Pe(t,e,n,async s=>{let i=await sr(s,r.masterName,P);if("kind"in i)
     throw Te(i,s.address);let o=[...i.master.port===os?[]:[i.master],...i.replicas.filter(({port:a})=>a!==as)];return o.length===0?void 0:`${s.address} returns ${I(
-    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function Ta({client:r,survey:e,settings:t}){let n=j(M(await e())[0]??"");if(!n)throw new _(
-    "no Sentinel returns a master");return await ie(n,t,async s=>{for(let i=0;i<Ea;i++){let o=Number((await Ra(r)).get("master_repl_offset")),a=Jt(await Ra(s)).filter(
+    o.map(w))}`}),`all ${t.length} Sentinels send clients to the relay`}async function Pa({client:r,survey:e,settings:t}){let n=j(M(await e())[0]??"");if(!n)throw new _(
+    "no Sentinel returns a master");return await ie(n,t,async s=>{for(let i=0;i<Ra;i++){let o=Number((await xa(r)).get("master_repl_offset")),a=Jt(await xa(s)).filter(
     l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new E(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,"check that the \
-    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${Ea} test reads returned only after ${t.minReplicas} of the replica\
-    s had confirmed the data`}async function Pa({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
-    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=Af(String(await n.
-    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Af(r){
-    let e=_a(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",wa].includes(s("user"))||s("cmd")==="\
-    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ka(n))}async function Ra(r){
-    return Ve(String(await r.ask("INFO","replication")))}function va(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Of=1;function Ye(r){return va(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Of)}var or=require("node:http");function Ca(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
-    (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function ls(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
-    s)}return Buffer.concat(t).toString()}async function ze(r){return ls(await ht((0,or.request)(r)))}var Aa=require("node:timers/promises"),cs=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
-    this.delayMs=Math.min(2*t,this.maxMs),await(0,Aa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new cs(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,d)}await l.wait(i)}}var Mf=["AgentsUnreachable","FailoverImpossible"];async function Oa({settings:r,survey:e}){let t=j(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
-    inel reports a master");return Ke(()=>If(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function If(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
+    master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${Ra} test reads returned only after ${t.minReplicas} of the replica\
+    s had confirmed the data`}async function va({survey:r,settings:e}){let t={expected:"every application to connect through the relay",fix:"if these client pods ha\
+    ve the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"};return await Pe(J(await r()),e,t,async n=>{let s=Of(String(await n.
+    ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),"no application is connected directly to a server"}function Of(r){
+    let e=wa(r).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(s("name"))||/[MS]/.test(s("flags"))||["mover",Ea].includes(s("user"))||s("cmd")==="\
+    client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!_a(n))}async function xa(r){
+    return Ve(String(await r.ask("INFO","replication")))}function Ca(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Mf=1;function Ye(r){return Ca(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Mf)}var or=require("node:http");function Aa(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
+    (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function cs(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
+    s)}return Buffer.concat(t).toString()}async function ze(r){return cs(await ht((0,or.request)(r)))}var Oa=require("node:timers/promises"),ds=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
+    this.delayMs=Math.min(2*t,this.maxMs),await(0,Oa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ds(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
+    a)throw f;o?.(f,d)}await l.wait(i)}}var If=["AgentsUnreachable","FailoverImpossible"];async function Ma({settings:r,survey:e}){let t=j(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
+    inel reports a master");return Ke(()=>Df(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function Df(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
     catch(o=>{throw new _(`the agent of the master ${r} does not reply: ${R(o)}`)}),{conditions:n,known:s}=Ye(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
-    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Mf.includes(o));if(i.length===0)return"the other pods can repla\
+    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>If.includes(o));if(i.length===0)return"the other pods can repla\
     ce the master";throw new E(`that the master's agent reports "${i.map(({message:o})=>o).join(" ")}"`,"that the other pods can replace the master",`start all pods\
-    , and allow traffic between them, including port ${ba}`)}var Ia=require("node:timers/promises");var Ma={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
+    , and allow traffic between them, including port ${ka}`)}var Da=require("node:timers/promises");var Ia={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
     nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeShared:{finding:"error",blocksStart:!0,fix:"Give each Per\
     sistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"error",blocksStart:!0,fix:"Remove `pod.runtimeClass\
     Name`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",fix:"Set `engine` to a tested version: see docs/\
     runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead of a file share: see docs/runbooks.md#redissentin\
-    elhardlinksunsupported"}};var Df=2e3,Lf=1e4;async function Da({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await Na(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
-     ${o.host} has no result yet`);return $a(o,a)},t={delayMs:K,timeoutMs:Lf},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=Ba(n);qa(s.filter(({finding:o})=>o===
+    elhardlinksunsupported"}};var Lf=2e3,Nf=1e4;async function La({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await $a(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
+     ${o.host} has no result yet`);return Ba(o,a)},t={delayMs:K,timeoutMs:Nf},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=qa(n);Ua(s.filter(({finding:o})=>o===
     "error"));for(let o of n)if(o.status==="rejected")throw o.reason;let i=`all ${r.length} pods can use their volume, runtime and engine`;return s.length===0?i:`${i}\
-    , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function La({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Ia.setTimeout)(
-    Df,void 0,{signal:n.signal});let i=r.map(async o=>$a(o,await Na(o)));qa(Ba(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
-    race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function Na({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
-    n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function $a({host:r},{conditions:e=[]}){let t=Ma;return e.flatMap(({type:n,message:s})=>{
-    let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function Ba(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function qa(r){if(r.length!==0)throw new E(
-    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var ja=require("node:crypto"),Fa=require("node:tls");async function Ha(r){let{withPassword:e,withoutPassword:t}=await Va(r);return await V(e,n=>ds(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
-    restart that pod to restore its password, and find the client that removed it"}),await V(t,n=>ds(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
-    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Ga(e.length,t.length)}async function Wa(r){let{withPassword:e,withoutPassword:t}=await Va(
-    r),n=(0,ja.randomBytes)(16).toString("hex");return await V(e,s=>ds(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
-     if ACL LIST shows 'nopass' for its default user"}),Ga(e.length,t.length)}async function Va({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
-    i=J(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Ga(r,e){if(e===0)return`refus\
-    ed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function ds(r,{
-    settings:e},t,n){let s=await ie(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} \
-    accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Nf=864e5;async function Ya({survey:r,settings:e}){let t=[...J(await r()),
-    ...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await V(t,async a=>{let l=await $f(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/
-    Nf;return f<yr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${Ua(d)}`:void 0},{expected:`certificates that are valid for at least ${yr} more \
-    days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Fa.checkServerIdentity)(
+    , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function Na({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Da.setTimeout)(
+    Lf,void 0,{signal:n.signal});let i=r.map(async o=>Ba(o,await $a(o)));Ua(qa(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
+    race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function $a({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
+    n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function Ba({host:r},{conditions:e=[]}){let t=Ia;return e.flatMap(({type:n,message:s})=>{
+    let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function qa(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function Ua(r){if(r.length!==0)throw new E(
+    `that the agents report "${r.map(({found:e})=>e).join(" ")}"`,"pods that meet docs/platforms.md#requirements",[...new Set(r.map(({fix:e})=>e))].join("; "))}var Fa=require("node:crypto"),Ha=require("node:tls");async function Wa(r){let{withPassword:e,withoutPassword:t}=await Ga(r);return await V(e,n=>us(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    restart that pod to restore its password, and find the client that removed it"}),await V(t,n=>us(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
+    assword",fix:"restart that pod to remove the password, and find the client that set it"}),Ya(e.length,t.length)}async function Va(r){let{withPassword:e,withoutPassword:t}=await Ga(
+    r),n=(0,Fa.randomBytes)(16).toString("hex");return await V(e,s=>us(s,r,[ls,n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod if \
+    ACL LIST shows 'nopass' for its default user"}),Ya(e.length,t.length)}async function Ga({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,
+    i=J(await r()),o=[],a=[];return(t===void 0?a:o).push(...i),(n===void 0?a:o).push(...s),{withPassword:o,withoutPassword:a}}function Ya(r,e){if(e===0)return`refus\
+    ed on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function us(r,{
+    settings:e},t,n){let s=await ie(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]===ls?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} acce\
+    pts clients ${i}`;if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var $f=864e5;async function za({survey:r,settings:e}){let t=[...J(await r()),...e.
+    sentinels],n=[],s=Number.POSITIVE_INFINITY;await V(t,async a=>{let l=await Bf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/$f;
+    return f<yr?`the certificate of ${w(a)} expires in ${f.toFixed(1)} days, on ${ja(d)}`:void 0},{expected:`certificates that are valid for at least ${yr} more day\
+    s`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Ha.checkServerIdentity)(
     o,a)))throw new E(`a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`\
-    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${Ua(s)}`}function $f({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
+    verified on ${t.length} servers and Sentinels; the earliest expiry is on ${ja(s)}`}function Bf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,
     port:e,tls:t}),o=a=>s(new be(`${w({host:r,port:e})}: ${a}`));i.setTimeout(P,()=>i.destroy(new Error(pt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o(
-    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function Ua(r){return new Date(r).toISOString().slice(0,10)}var za=require("node:timers/promises");async function Ka(r,e,t){let n=async s=>{for(;;){let i=await Bf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,za.setTimeout)(K,void 0,{signal:t})}};
+    "the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function ja(r){return new Date(r).toISOString().slice(0,10)}var Ka=require("node:timers/promises");async function Qa(r,e,t){let n=async s=>{for(;;){let i=await qf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,Ka.setTimeout)(K,void 0,{signal:t})}};
     return await V(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function Bf({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
 immutable: true
 ---
 apiVersion: v1
@@ -3555,158 +3556,159 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-efe8a775
+  name: cache-verify-cfc29315
 data:
   verify.cjs.part2: |
+    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function qf({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
     t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return ie(r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l===
-    "master":l===e)?void 0:`${a.address} routes to a ${l}`})}var ar="if a rolling update is in progress, wait until it has finished. Otherwise,";async function Qa({survey:r}){let e=await r(),t=fs(e),n=e.sentinels.flatMap(
+    "master":l===e)?void 0:`${a.address} routes to a ${l}`})}var ar="if a rolling update is in progress, wait until it has finished. Otherwise,";async function Xa({survey:r}){let e=await r(),t=ps(e),n=e.sentinels.flatMap(
     ({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new E(`no reply from ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the l\
     ogs of these Sentinels, and the NetworkPolicies between them and this Job");let s=M(e);if(s.length!==1)throw new E(t.map(({address:i,view:o})=>`${i} reports ${o.
     named}`).join(", "),"the same master from all Sentinels","wait if a failover is in progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`\
-    all ${t.length} report the master ${s[0]}`}async function Xa({survey:r}){let e=fs(await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,
+    all ${t.length} report the master ${s[0]}`}async function Ja({survey:r}){let e=ps(await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,
     view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`the stale Sentinel ${w(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&_e(h)!=="").map(h=>`${w(
     h)} ${_e(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.
     length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length} addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new E(n.
     join("; "),`${e.length} different Sentinels, each of which sees the other ${e.length-1} as up and has no stale entries`,`${ar} restart the pods of these Sentine\
     ls one at a time, because a stale entry raises the majority that a failover needs`);return`each Sentinel sees the ${e.length-1} others as up, and has no stale e\
-    ntries`}async function Ja({survey:r,settings:e}){let t=fs(await r()),n=t.filter(({view:i})=>i.quorum!==e.quorum);if(n.length>0)throw new E(n.map(({address:i,view:o})=>`\
+    ntries`}async function Za({survey:r,settings:e}){let t=ps(await r()),n=t.filter(({view:i})=>i.quorum!==e.quorum);if(n.length>0)throw new E(n.map(({address:i,view:o})=>`\
     quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`${ar} run SENTINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and\
      find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith("OK"));if(s.length>0)throw new E(s.map(({address:i,view:o})=>`\
     SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels back, because no failover is \
-    possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function fs(r){let e=r.sentinels.flatMap(({address:t,
-    view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any more");return e}async function Za({survey:r,settings:e}){let t=await r(),
-    n=qf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
-    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Uf(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?jf(o,a.replicas,s):[])];if(i.
+    possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function ps(r){let e=r.sentinels.flatMap(({address:t,
+    view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any more");return e}async function el({survey:r,settings:e}){let t=await r(),
+    n=Uf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
+    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...jf(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?Ff(o,a.replicas,s):[])];if(i.
     length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`${ar} run cdk8s-redis-sentinel status ${e.topology}; \
-    to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function qf(r){let[e]=M(r),t=r.servers.
-    find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function Uf(r,e){return r.
+    to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function Uf(r){let[e]=M(r),t=r.servers.
+    find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function jf(r,e){return r.
     servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==
-    e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function jf(r,e,t){let n=e.filter(s=>_e(s)!=="").
-    map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var us="replicated by the verification";async function el(r){
-    let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,us);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.
+    e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function Ff(r,e,t){let n=e.filter(s=>_e(s)!=="").
+    map(s=>`Sentinel ${r} sees ${w(s)} ${_e(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var fs="replicated by the verification";async function tl(r){
+    let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,fs);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.
     now()-o;if(Number(a)!==i)throw new E(`WAIT confirmed a write on only ${a} of the replicas within ${Ie} ms`,`${i}`,"find the lagging replica with INFO replicatio\
     n on the master, and check its disk and network");let d={expected:"the value that was just written, on each replica",fix:"check whether that replica has another\
-     master or accepts writes"};return await Pe(await rl(r),n,d,async f=>{let y=await f.ask("GET",s);return y===us?void 0:`${f.address} has ${JSON.stringify(y)}`}),
-    `a write reached all ${i} replicas in ${l} ms`}async function tl(r){let e=r.keys.name("read-only"),t=await rl(r),n={expected:"the error 'READONLY' from each rep\
+     master or accepts writes"};return await Pe(await nl(r),n,d,async f=>{let y=await f.ask("GET",s);return y===fs?void 0:`${f.address} has ${JSON.stringify(y)}`}),
+    `a write reached all ${i} replicas in ${l} ms`}async function rl(r){let e=r.keys.name("read-only"),t=await nl(r),n={expected:"the error 'READONLY' from each rep\
     lica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client that changed it"};return await Pe(t,r.settings,n,async s=>{let i=await s.errorOf(
-    "SET",e,us);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length}\
-     replicas refuse writes`}async function rl({survey:r}){let e=await r(),t=M(e);return J(e).filter(n=>!t.includes(w(n)))}async function nl({survey:r,settings:e}){
+    "SET",e,fs);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length}\
+     replicas refuse writes`}async function nl({survey:r}){let e=await r(),t=M(e);return J(e).filter(n=>!t.includes(w(n)))}async function sl({survey:r,settings:e}){
     let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.
     map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${ar} run ${s} on these servers, and find the client that changed the con\
     figuration`};return await Pe(J(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.
-    NaN);if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var ur=require("node:crypto"),Al=require("node:stream/consumers"),gt=require("node:timers/promises");var ps=require("node:crypto");function Ff(r,e){return(0,ps.createHmac)("sha256",e).update(r).digest("hex")}function sl(r,e,t){return Ff(`switchover ${r} ${e}`,t)}function il(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ol="/incarnation",al="x-signature";function Hf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&il(
-    n,s)<=0}function ll(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Hf(r)}function cl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
-    find((t,n)=>t?.head===n&&e(n))?.head}function dl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Wf=2e3;function ul(r,e,t,n){let{acks:s}=e,i=yl(s,t),o=dl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
+    NaN);if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var ur=require("node:crypto"),Ol=require("node:stream/consumers"),gt=require("node:timers/promises");var ys=require("node:crypto");function Hf(r,e){return(0,ys.createHmac)("sha256",e).update(r).digest("hex")}function il(r,e,t){return Hf(`switchover ${r} ${e}`,t)}function ol(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var al="/incarnation",ll="x-signature";function Wf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&ol(
+    n,s)<=0}function cl(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Wf(r)}function dl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    find((t,n)=>t?.head===n&&e(n))?.head}function ul(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Vf=2e3;function fl(r,e,t,n){let{acks:s}=e,i=hl(s,t),o=ul(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
-    function fl(r,{acks:e},t,n){let s=[],i=yl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
+    function pl(r,{acks:e},t,n){let s=[],i=hl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Wf?s.push({found:`\
-    no write acknowledged in the last ${hl(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Vf?s.push({found:`\
+    no write acknowledged in the last ${ml(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
-    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function pl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
-    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${hl(s)}`],`${i} writes acknowledg\
-    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function yl(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function hl(r){return`${(r/
-    1e3).toFixed(1)} s`}var Sl=require("node:timers/promises");var ml=_s(Qn(),1);var ys=50,hs=1e3,lr=class{redis;lastError="none";closed=!1;constructor(e){this.redis=new ml.Redis({...rs(e),connectTimeout:hs,sentinelCommandTimeout:hs,commandTimeout:hs,
-    disconnectTimeout:200,retryStrategy:()=>ys,sentinelRetryStrategy:()=>ys,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
+    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function yl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
+    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${ml(s)}`],`${i} writes acknowledg\
+    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function hl(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function ml(r){return`${(r/
+    1e3).toFixed(1)} s`}var bl=require("node:timers/promises");var gl=ws(Qn(),1);var hs=50,ms=1e3,lr=class{redis;lastError="none";closed=!1;constructor(e){this.redis=new gl.Redis({...rs(e),connectTimeout:ms,sentinelCommandTimeout:ms,commandTimeout:ms,
+    disconnectTimeout:200,retryStrategy:()=>hs,sentinelRetryStrategy:()=>hs,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
     enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READONLY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=R(n)});this.
-    redis.on("end",()=>setTimeout(()=>this.reopen(),ys))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
-    closed||this.redis.connect().catch(()=>{})}};var Vf=500,Gf=1800,cr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new lr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    redis.on("end",()=>setTimeout(()=>this.reopen(),hs))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
+    closed||this.redis.connect().catch(()=>{})}};var Gf=500,Yf=1800,cr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new lr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
-    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/Us,1e3*n*s/Fs),o=performance.now();for(let a=0;!this.
-    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Sl.setTimeout)(Math.max(0,o-performance.now()))}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Gf),a=e.wait(i,Vf).catch(()=>0);try{await o;let l=performance.
+    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/js,1e3*n*s/Hs),o=performance.now();for(let a=0;!this.
+    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,bl.setTimeout)(Math.max(0,o-performance.now()))}async writeOnce({
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Yf),a=e.wait(i,Gf).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,tr(l)?(this.refused++,this.refusal=R(l)):this.unanswered++}}},
-    gl=500,bl=1e3;async function kl(r,e){let t=new Map;return await wl(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function _l(r,e){return wl(r,e,"UNLINK",()=>{})}async function wl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await ca(Yf(r),
-    o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],bl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
-    new Error(Se(f))};try{for(let l=0;l<e.length;l+=gl){let d=e.slice(l,l+gl);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function Yf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=bl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
-    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var El=require("node:http");function Rl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[cl(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var zf=64*1024;async function xl({host:r,port:e},t){let n=await ht((0,El.request)({host:r,port:e,path:ol,timeout:t})),s=await ls(
-    n,zf);return n.statusCode===200?JSON.parse(s):void 0}function ms(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Kf(
-    r,n,e.servers-1)]}function Kf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    Sl=500,kl=1e3;async function _l(r,e){let t=new Map;return await El(r,e,"MGET",(n,s)=>{let i=W(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
+    null)}),t}function wl(r,e){return El(r,e,"UNLINK",()=>{})}async function El(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let d=i??await da(zf(r),
+    o++);if(!(d instanceof z))throw new Error(Se(d));let f=await d.send([t,...l],kl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
+    new Error(Se(f))};try{for(let l=0;l<e.length;l+=Sl){let d=e.slice(l,l+Sl);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
+    function zf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=kl;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
+    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var Rl=require("node:http");function xl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[dl(e)??-1];a&&t(a)});Promise.
+    allSettled(n).then(()=>t(void 0))})}var Kf=64*1024;async function Tl({host:r,port:e},t){let n=await ht((0,Rl.request)({host:r,port:e,path:al,timeout:t})),s=await cs(
+    n,Kf);return n.statusCode===200?JSON.parse(s):void 0}function gs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Qf(
+    r,n,e.servers-1)]}function Qf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${I(s)})`]}function dr(r,e){let t=M(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Qf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Xf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Qf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Xf(r,e){let t=o=>o.filter(a=>_e(a)==="").length,n=_e(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
-    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Tl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
-    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:ms(o,r),l=o===void 0||a.length>0?a:dr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
+    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Pl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
+    Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:gs(o,r),l=o===void 0||a.length>0?a:dr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
     n)/1e3).toFixed(1)} s`;if(d>=s){if(o!==void 0&&a.length===0)return o;throw new _(`not ready after ${f} (READY_TIMEOUT): ${I(a)}`)}let y=I(l);(y!==i.text||d-i.at>=
-    Ns)&&(e(`${f}: ${y}`),i={text:y,at:d}),await mt(K,s,t)}}async function Pl(r,e,t=()=>ve(r)){let n=Date.now()+_t;for(;;){let s=await t();if(Date.now()>=n||dr(s,r).
-    length===0)return s;await mt(K,n,e)}}async function mt(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function vl(r,e,t,n){if(!r.receiving)
-    return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>M(await ve(r)).length>0,a=Es(e);for(;;){let l=await Rl(s.map(S=>xl(S,P)));if(l?l.phase==="active":await o())
+    $s)&&(e(`${f}: ${y}`),i={text:y,at:d}),await mt(K,s,t)}}async function vl(r,e,t=()=>ve(r)){let n=Date.now()+_t;for(;;){let s=await t();if(Date.now()>=n||dr(s,r).
+    length===0)return s;await mt(K,n,e)}}async function mt(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}async function Cl(r,e,t,n){if(!r.receiving)
+    return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>M(await ve(r)).length>0,a=Rs(e);for(;;){let l=await xl(s.map(S=>Tl(S,P)));if(l?l.phase==="active":await o())
     return;let{load:d,attached:f}=l??{};if(d?.state==="failed"){let S=`a failed data load from ${d.source}: ${d.problem??"no reason was recorded"}`;throw new E(S,"a\
-     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&ll(l))return"this site is a standby with a complete copy of the data. The rem\
+     complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&cl(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.source} is complete. The remaining che\
     cks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Ol(r,e){let t=await Jf(r,e),n=new Ge,s=new cr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Zf(
-    r,t,s);return await ep(r,o,s,a)}finally{await s.stop(),await _l(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Jf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
-    ({name:i})=>i);if(n.length>0)throw Cl(`${I(n)} not healthy`,"Fix these checks first");let s=await Dl(r,G.promotable,Ml(r),e);if(typeof s!="string")return s;throw Cl(
-    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function Cl(r,e){return new _(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function Zf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
-    began:a},f,y=async h=>{let S=await Dl(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${S}`)};i.start();try{await sp(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),d={...d,...await ip(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=rp(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>np(r,o)),await y(S=>[...h(S),...Ml(r)(S)]),d={...d,healthyAt:performance.
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Ml(r,e){let t=await Zf(r,e),n=new Ge,s=new cr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await ep(
+    r,t,s);return await tp(r,o,s,a)}finally{await s.stop(),await wl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Zf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw Al(`${I(n)} not healthy`,"Fix these checks first");let s=await Ll(r,G.promotable,Il(r),e);if(typeof s!="string")return s;throw Al(
+    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function Al(r,e){return new _(`the drill was refused, because a failover \
+    needs full redundancy: ${r}. ${e}`)}async function ep({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
+    began:a},f,y=async h=>{let S=await Ll(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${S}`)};i.start();try{await ip(i,n),await(0,gt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),d={...d,...await op(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=np(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>sp(r,o)),await y(S=>[...h(S),...Il(r)(S)]),d={...d,healthyAt:performance.
     now()},await(0,gt.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},
-    failure:f}}async function ep({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
-    acks.length} writes acknowledged, but not read back to check for losses`;try{a=await kl(r,[...a.keys()]);let f=ul(n,s,a,e.writers);t(f),l=pl(f)}catch(f){o.push(
-    `the writes could not be read back from a master: ${R(f)}`)}let d=fl(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
+    failure:f}}async function tp({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
+    acks.length} writes acknowledged, but not read back to check for losses`;try{a=await _l(r,[...a.keys()]);let f=fl(n,s,a,e.writers);t(f),l=yl(f)}catch(f){o.push(
+    `the writes could not be read back from a master: ${R(f)}`)}let d=pl(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
     l].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
-    [...o,l].join("; "));return l}var tp=1e3;function Ml(r){return e=>{let t=ms(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
+    [...o,l].join("; "));return l}var rp=1e3;function Il(r){return e=>{let t=gs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${w(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...dr(e,r),...n,
-    ...s]}}function rp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
-    t ${r}`]}async function np({agentPort:r},e){if(r===void 0)return[];let t={host:j(e)?.host??e,port:r},n=await Il(t);return n?n.isStopping?[`the replacement of th\
-    e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Il(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Dl(r,e,t,n){let s=Date.
-    now()+Math.max(e,tp),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
-    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(js,s,n)}}async function sp(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
-    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function ip(r,e,t){
+    ...s]}}function np(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
+    t ${r}`]}async function sp({agentPort:r},e){if(r===void 0)return[];let t={host:j(e)?.host??e,port:r},n=await Dl(t);return n?n.isStopping?[`the replacement of th\
+    e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Dl(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Ll(r,e,t,n){let s=Date.
+    now()+Math.max(e,rp),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
+    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(Fs,s,n)}}async function ip(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
+    t){let n=G.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function op(r,e,t){
     let{sentinels:n,servers:s}=await ve(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new _(`the switchover was refused, \
-    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:j(o)?.host??o,port:Sa},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),d=(0,ur.randomUUID)(),f=performance.now();await op(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
-    let y=await ap(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
-    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function op({topology:r,password:e="",
-    tls:t},n,s){let i=JSON.stringify(s),o=(0,ur.createHash)("sha256").update(e).digest("hex"),a={[al]:sl(r,i,o)},l={method:"POST",path:Ls,headers:a,timeout:P},d=await ht(
-    Ca({...n,tls:t},l),i),f=await(0,Al.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function ap(r,e,t){let n=performance.now()+4e4;for(;performance.
-    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Il(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
-    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Ll(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await lp(r,i,n);return a!==
-    void 0&&await cp(r,[...e,...gp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>Ka(r,o,n))),r.
-    drill!==void 0&&i.checked(await dp(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function lp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
-    l=await vl(r,e.waiting,o,a);return l!==void 0?l:(s=await Tl(r,e.waiting,o,n),`${yp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
-    readiness",()=>La(r,t,i))),s}async function cp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
-    survey:()=>(o??=Pl(r,a),o)};for(let f of e)t.checked(await up(f,l,a));let d=await pp(l);d!==void 0&&t.checked(d),s.close()}async function dp(r,e,t,n,s){let i,o=d=>n.
-    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Ol({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function up(r,e,t){
+    and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:j(o)?.host??o,port:ba},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
+    0)),d=(0,ur.randomUUID)(),f=performance.now();await ap(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
+    let y=await lp(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
+    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function ap({topology:r,password:e="",
+    tls:t},n,s){let i=JSON.stringify(s),o=(0,ur.createHash)("sha256").update(e).digest("hex"),a={[ll]:il(r,i,o)},l={method:"POST",path:Ns,headers:a,timeout:P},d=await ht(
+    Aa({...n,tls:t},l),i),f=await(0,Ol.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function lp(r,e,t){let n=performance.now()+4e4;for(;performance.
+    now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Dl(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
+    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Nl(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await cp(r,i,n);return a!==
+    void 0&&await dp(r,[...e,...Sp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>Qa(r,o,n))),r.
+    drill!==void 0&&i.checked(await up(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function cp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
+    l=await Cl(r,e.waiting,o,a);return l!==void 0?l:(s=await Pl(r,e.waiting,o,n),`${hp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
+    readiness",()=>Na(r,t,i))),s}async function dp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
+    survey:()=>(o??=vl(r,a),o)};for(let f of e)t.checked(await fp(f,l,a));let d=await yp(l);d!==void 0&&t.checked(d),s.close()}async function up(r,e,t,n,s){let i,o=d=>n.
+    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Ml({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function fp(r,e,t){
     return St(r.name,async()=>{let n=await Z(wt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new _(`\
-    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),fp);return{name:r,
-    milliseconds:Date.now()-t,...n}}function fp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
-    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function pp({client:r,
+    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),pp);return{name:r,
+    milliseconds:Date.now()-t,...n}}function pp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof ke?{verdict:"\
+    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function yp({client:r,
     keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;let s=await St("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>ts(new yt(
-    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function yp(r){
+    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function hp(r){
     let e=M(r),t=r.servers.find(({address:n})=>n===e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas lin\
-    ked`}var hp=[{name:"sentinels",run:Qa},{name:"sentinel-mesh",run:Xa},{name:"quorum",run:Ja},{name:"servers",run:Za},{name:"replication",run:el},{name:"read-only",
-    run:tl},{name:"no-password",run:Ha},{name:"wrong-password",run:Wa},{name:"write-safety",run:nl}],mp=[{name:"relay-addresses",run:xa},{name:"held-replies",run:Ta},
-    {name:"no-bypass",run:Pa}];function gp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...hp,...t?[{name:"failover",run:Oa}]:[],...n?[{name:"r\
-    equirements",run:Da}]:[],...e?mp:[],...r?[{name:"certificates",run:Ya}]:[],...s?[{name:"data",run:ga}]:[]]}var Nl={healthy:0,unhealthy:1,unknown:2},Sp={healthy:"\
-    ok",unhealthy:"FAIL",unknown:"?"};function $l(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
-    return mr(Sp[t],e,t==="unknown"?`unknown: ${o}`:o)}function Bl(r,e="readiness"){return mr("wait",e,r)}function ql(r){let e=t=>r.some(n=>n.verdict===t);return e(
-    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var gs=ws("verify"),Ul=new Date,Ss=[],jl=new AbortController,bs={waiting:(r,e)=>gs({event:"waiting",message:Bl(r,e)}),checked:r=>{Ss.push(r),gs({event:"check",message:$l(
-    r),check:r})}};function Fl(r){process.once("SIGTERM",()=>jl.abort(new Error("the verification was terminated by SIGTERM"))),bp(r).then(e=>process.exit(e))}async function bp(r){
-    let e=null;try{let s=kp();s&&(e=await Ll(s,r,bs,jl.signal))}catch(s){bs.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=ql(Ss),
-    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Nl[t],startedAt:Ul.toISOString(),
-    milliseconds:Date.now()-Ul.getTime(),master:e,checks:Ss};return gs({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function kp(){try{return Ws(
-    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)bs.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Wl="contract",Hl="written by the verification",Vl=[{name:"ping",run:Rp},{name:"get-missing",run:_p},{name:"set-get",run:wp},{name:"del-get",run:Ep}];Fl(Vl);
-    async function _p({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
-    async function wp({client:r,keys:e}){let t=e.toWrite(Wl);return Ce("SET",await r.ask("SET",t,Hl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Hl),Ce(
-    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Ep({client:r,keys:e}){let t=e.toWrite(
-    Wl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
-    ll"}async function Rp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
+    ked`}var mp=[{name:"sentinels",run:Xa},{name:"sentinel-mesh",run:Ja},{name:"quorum",run:Za},{name:"servers",run:el},{name:"replication",run:tl},{name:"read-only",
+    run:rl},{name:"no-password",run:Wa},{name:"wrong-password",run:Va},{name:"write-safety",run:sl}],gp=[{name:"relay-addresses",run:Ta},{name:"held-replies",run:Pa},
+    {name:"no-bypass",run:va}];function Sp({tls:r,fronts:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...mp,...t?[{name:"failover",run:Ma}]:[],...n?[{name:"r\
+    equirements",run:La}]:[],...e?gp:[],...r?[{name:"certificates",run:za}]:[],...s?[{name:"data",run:Sa}]:[]]}var $l={healthy:0,unhealthy:1,unknown:2},bp={healthy:"\
+    ok",unhealthy:"FAIL",unknown:"?"};function Bl(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
+    return mr(bp[t],e,t==="unknown"?`unknown: ${o}`:o)}function ql(r,e="readiness"){return mr("wait",e,r)}function Ul(r){let e=t=>r.some(n=>n.verdict===t);return e(
+    "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Ss=Es("verify"),jl=new Date,bs=[],Fl=new AbortController,ks={waiting:(r,e)=>Ss({event:"waiting",message:ql(r,e)}),checked:r=>{bs.push(r),Ss({event:"check",message:Bl(
+    r),check:r})}};function Hl(r){process.once("SIGTERM",()=>Fl.abort(new Error("the verification was terminated by SIGTERM"))),kp(r).then(e=>process.exit(e))}async function kp(r){
+    let e=null;try{let s=_p();s&&(e=await Nl(s,r,ks,Fl.signal))}catch(s){ks.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=Ul(bs),
+    n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:$l[t],startedAt:jl.toISOString(),
+    milliseconds:Date.now()-jl.getTime(),master:e,checks:bs};return Ss({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function _p(){try{return Vs(
+    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)ks.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Vl="contract",Wl="written by the verification",Gl=[{name:"ping",run:xp},{name:"get-missing",run:wp},{name:"set-get",run:Ep},{name:"del-get",run:Rp}];Hl(Gl);
+    async function wp({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
+    async function Ep({client:r,keys:e}){let t=e.toWrite(Vl);return Ce("SET",await r.ask("SET",t,Wl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Wl),Ce(
+    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Rp({client:r,keys:e}){let t=e.toWrite(
+    Vl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
+    ll"}async function xp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
      ms (found and connected in ${t-e} ms)`}function Ce(r,e,t){if(e!==t)throw new E(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),"check for a renamed comm\
     and, or for another client that writes the same keys")}0&&(module.exports={BASIC_CHECKS});
     // This file contains the following third-party packages.

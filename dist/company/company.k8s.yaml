@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company
+  name: company-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -576,6 +576,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: company
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
 ---
 apiVersion: v1
 kind: Service
@@ -628,18 +629,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-b17a1ce3
-      ConfigMap/company-agent-8a651ad3
-      ConfigMap/company-agent-80ed3ea6
+      ConfigMap/company-agent-356c9c83
+      ConfigMap/company-agent-f4252323
+      ConfigMap/company-agent-cf64ec96
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-1d16edc0
-      ConfigMap/company-verify-65a0d37d
-      ConfigMap/company-verify-efe8a775
+      ConfigMap/company-verify-2d674fce
+      ConfigMap/company-verify-cfc29315
       Job.batch/company-auth-fbfd2eb8
-      Job.batch/company-verify-70c3fc7f
+      Job.batch/company-verify-73108ee0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/company
+      ServiceAccount/company-servers
       ServiceAccount/company-auth
       Role.rbac.authorization.k8s.io/company-auth
       RoleBinding.rbac.authorization.k8s.io/company-auth
@@ -650,8 +651,8 @@ metadata:
       Service/company-sentinel
       ConfigMap/company-client
       StatefulSet.apps/company
-      PodDisruptionBudget.policy/company
-      NetworkPolicy.networking.k8s.io/company
+      PodDisruptionBudget.policy/company-servers
+      NetworkPolicy.networking.k8s.io/company-servers
       NetworkPolicy.networking.k8s.io/company-auth
       NetworkPolicy.networking.k8s.io/company-verify
     cdk8s-redis-sentinel/summary: |-
@@ -1020,7 +1021,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: company
+      serviceAccountName: company-servers
       terminationGracePeriodSeconds: 60
       tolerations:
         - effect: NoSchedule
@@ -1042,11 +1043,11 @@ spec:
               - configMap:
                   name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-b17a1ce3
+                  name: company-agent-356c9c83
               - configMap:
-                  name: company-agent-8a651ad3
+                  name: company-agent-f4252323
               - configMap:
-                  name: company-agent-80ed3ea6
+                  name: company-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1088,7 +1089,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company
+  name: company-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1107,7 +1108,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company
+  name: company-servers
 spec:
   egress:
     - ports:
@@ -1319,7 +1320,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-70c3fc7f
+  name: company-verify-73108ee0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1332,7 +1333,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-fa41b88d
+        cdk8s-redis-sentinel/verifies: company-184cb694
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1418,9 +1419,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-65a0d37d
+                  name: company-verify-2d674fce
               - configMap:
-                  name: company-verify-efe8a775
+                  name: company-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

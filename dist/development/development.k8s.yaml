@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development
+  name: development-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -446,6 +446,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: development
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: development
 ---
 apiVersion: v1
 kind: Service
@@ -496,16 +497,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-b17a1ce3
-      ConfigMap/development-agent-8a651ad3
-      ConfigMap/development-agent-80ed3ea6
+      ConfigMap/development-agent-356c9c83
+      ConfigMap/development-agent-f4252323
+      ConfigMap/development-agent-cf64ec96
       ConfigMap/development-config-d37df903
-      ConfigMap/development-verify-65a0d37d
-      ConfigMap/development-verify-efe8a775
-      Job.batch/development-verify-853a4e5d
+      ConfigMap/development-verify-2d674fce
+      ConfigMap/development-verify-cfc29315
+      Job.batch/development-verify-5cc4d906
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/development
+      ServiceAccount/development-servers
       Secret/development-auth
       Service/development-0
       Service/development-1
@@ -514,8 +515,8 @@ metadata:
       Service/development-sentinel
       ConfigMap/development-client
       StatefulSet.apps/development
-      PodDisruptionBudget.policy/development
-      NetworkPolicy.networking.k8s.io/development
+      PodDisruptionBudget.policy/development-servers
+      NetworkPolicy.networking.k8s.io/development-servers
       NetworkPolicy.networking.k8s.io/development-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -861,7 +862,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: development
+      serviceAccountName: development-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -879,11 +880,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-b17a1ce3
+                  name: development-agent-356c9c83
               - configMap:
-                  name: development-agent-8a651ad3
+                  name: development-agent-f4252323
               - configMap:
-                  name: development-agent-80ed3ea6
+                  name: development-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -923,7 +924,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development
+  name: development-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -941,7 +942,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development
+  name: development-servers
 spec:
   egress:
     - ports:
@@ -1125,7 +1126,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-853a4e5d
+  name: development-verify-5cc4d906
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1138,7 +1139,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-9592f3b3
+        cdk8s-redis-sentinel/verifies: development-97687ab4
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1219,9 +1220,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-65a0d37d
+                  name: development-verify-2d674fce
               - configMap:
-                  name: development-verify-efe8a775
+                  name: development-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

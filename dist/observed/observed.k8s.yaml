@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed
+  name: observed-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -457,6 +457,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: observed
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
 ---
 apiVersion: v1
 kind: Service
@@ -547,23 +548,24 @@ spec:
     app.kubernetes.io/component: proxy
     app.kubernetes.io/instance: observed
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-b17a1ce3
-      ConfigMap/observed-agent-8a651ad3
-      ConfigMap/observed-agent-80ed3ea6
+      ConfigMap/observed-agent-356c9c83
+      ConfigMap/observed-agent-f4252323
+      ConfigMap/observed-agent-cf64ec96
       ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-892dc8e5
-      ConfigMap/observed-verify-65a0d37d
-      ConfigMap/observed-verify-efe8a775
-      Job.batch/observed-verify-7a8cb6e5
+      ConfigMap/observed-verify-2d674fce
+      ConfigMap/observed-verify-cfc29315
+      Job.batch/observed-verify-102cf780
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/observed
+      ServiceAccount/observed-servers
       Service/observed-0
       Service/observed-1
       Service/observed-2
@@ -573,10 +575,10 @@ metadata:
       Service/observed-master
       Service/observed-read
       StatefulSet.apps/observed
-      PodDisruptionBudget.policy/observed
+      PodDisruptionBudget.policy/observed-servers
       Deployment.apps/observed-proxy
       PodDisruptionBudget.policy/observed-proxy
-      NetworkPolicy.networking.k8s.io/observed
+      NetworkPolicy.networking.k8s.io/observed-servers
       NetworkPolicy.networking.k8s.io/observed-proxy
       PodMonitor.monitoring.coreos.com/observed-metrics
       PodMonitor.monitoring.coreos.com/observed-proxy-metrics
@@ -966,7 +968,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: observed
+      serviceAccountName: observed-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -984,11 +986,11 @@ spec:
               - configMap:
                   name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-b17a1ce3
+                  name: observed-agent-356c9c83
               - configMap:
-                  name: observed-agent-8a651ad3
+                  name: observed-agent-f4252323
               - configMap:
-                  name: observed-agent-80ed3ea6
+                  name: observed-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1032,7 +1034,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed
+  name: observed-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1415,7 +1417,7 @@ spec:
         runAsUser: 99
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: observed
+      serviceAccountName: observed-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -1472,7 +1474,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed
+  name: observed-servers
 spec:
   egress:
     - ports:
@@ -4719,7 +4721,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-7a8cb6e5
+  name: observed-verify-102cf780
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4732,7 +4734,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-9d680742 observed-proxy-6ee2bc10
+        cdk8s-redis-sentinel/verifies: observed-90b692c9 observed-proxy-dbf36a38
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4817,9 +4819,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-65a0d37d
+                  name: observed-verify-2d674fce
               - configMap:
-                  name: observed-verify-efe8a775
+                  name: observed-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

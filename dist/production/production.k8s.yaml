@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production
+  name: production-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -459,6 +459,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: production
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
 ---
 apiVersion: v1
 kind: Service
@@ -509,16 +510,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-b17a1ce3
-      ConfigMap/production-agent-8a651ad3
-      ConfigMap/production-agent-80ed3ea6
+      ConfigMap/production-agent-356c9c83
+      ConfigMap/production-agent-f4252323
+      ConfigMap/production-agent-cf64ec96
       ConfigMap/production-config-ebe9f1d9
-      ConfigMap/production-verify-65a0d37d
-      ConfigMap/production-verify-efe8a775
-      Job.batch/production-verify-1ae8c0ec
+      ConfigMap/production-verify-2d674fce
+      ConfigMap/production-verify-cfc29315
+      Job.batch/production-verify-bc0b12e8
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/production
+      ServiceAccount/production-servers
       Service/production-0
       Service/production-1
       Service/production-2
@@ -526,8 +527,8 @@ metadata:
       Service/production-sentinel
       ConfigMap/production-client
       StatefulSet.apps/production
-      PodDisruptionBudget.policy/production
-      NetworkPolicy.networking.k8s.io/production
+      PodDisruptionBudget.policy/production-servers
+      NetworkPolicy.networking.k8s.io/production-servers
       NetworkPolicy.networking.k8s.io/production-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -874,7 +875,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: production
+      serviceAccountName: production-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -892,11 +893,11 @@ spec:
               - configMap:
                   name: production-config-ebe9f1d9
               - configMap:
-                  name: production-agent-b17a1ce3
+                  name: production-agent-356c9c83
               - configMap:
-                  name: production-agent-8a651ad3
+                  name: production-agent-f4252323
               - configMap:
-                  name: production-agent-80ed3ea6
+                  name: production-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -936,7 +937,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production
+  name: production-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -954,7 +955,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production
+  name: production-servers
 spec:
   egress:
     - ports:
@@ -1148,7 +1149,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-1ae8c0ec
+  name: production-verify-bc0b12e8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1161,7 +1162,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-c154c10f
+        cdk8s-redis-sentinel/verifies: production-d24ae3c2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1242,9 +1243,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-65a0d37d
+                  name: production-verify-2d674fce
               - configMap:
-                  name: production-verify-efe8a775
+                  name: production-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

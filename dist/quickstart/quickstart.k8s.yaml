@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart
+  name: quickstart-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -561,6 +561,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: quickstart
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: quickstart
 ---
 apiVersion: v1
 kind: Service
@@ -611,18 +612,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-b17a1ce3
-      ConfigMap/quickstart-agent-8a651ad3
-      ConfigMap/quickstart-agent-80ed3ea6
+      ConfigMap/quickstart-agent-356c9c83
+      ConfigMap/quickstart-agent-f4252323
+      ConfigMap/quickstart-agent-cf64ec96
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-d37df903
-      ConfigMap/quickstart-verify-65a0d37d
-      ConfigMap/quickstart-verify-efe8a775
+      ConfigMap/quickstart-verify-2d674fce
+      ConfigMap/quickstart-verify-cfc29315
       Job.batch/quickstart-auth-29b60200
-      Job.batch/quickstart-verify-eb69712d
+      Job.batch/quickstart-verify-c5cdc06c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/quickstart
+      ServiceAccount/quickstart-servers
       ServiceAccount/quickstart-auth
       Role.rbac.authorization.k8s.io/quickstart-auth
       RoleBinding.rbac.authorization.k8s.io/quickstart-auth
@@ -633,8 +634,8 @@ metadata:
       Service/quickstart-sentinel
       ConfigMap/quickstart-client
       StatefulSet.apps/quickstart
-      PodDisruptionBudget.policy/quickstart
-      NetworkPolicy.networking.k8s.io/quickstart
+      PodDisruptionBudget.policy/quickstart-servers
+      NetworkPolicy.networking.k8s.io/quickstart-servers
       NetworkPolicy.networking.k8s.io/quickstart-auth
       NetworkPolicy.networking.k8s.io/quickstart-verify
     cdk8s-redis-sentinel/summary: |-
@@ -981,7 +982,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: quickstart
+      serviceAccountName: quickstart-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -999,11 +1000,11 @@ spec:
               - configMap:
                   name: quickstart-config-d37df903
               - configMap:
-                  name: quickstart-agent-b17a1ce3
+                  name: quickstart-agent-356c9c83
               - configMap:
-                  name: quickstart-agent-8a651ad3
+                  name: quickstart-agent-f4252323
               - configMap:
-                  name: quickstart-agent-80ed3ea6
+                  name: quickstart-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1043,7 +1044,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart
+  name: quickstart-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1061,7 +1062,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart
+  name: quickstart-servers
 spec:
   egress:
     - ports:
@@ -1270,7 +1271,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-eb69712d
+  name: quickstart-verify-c5cdc06c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1283,7 +1284,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-5d3bd0f7
+        cdk8s-redis-sentinel/verifies: quickstart-98ea0383
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1364,9 +1365,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-65a0d37d
+                  name: quickstart-verify-2d674fce
               - configMap:
-                  name: quickstart-verify-efe8a775
+                  name: quickstart-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

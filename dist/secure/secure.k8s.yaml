@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure
+  name: secure-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -492,6 +492,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: secure
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
 ---
 apiVersion: v1
 kind: Service
@@ -546,16 +547,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-b17a1ce3
-      ConfigMap/secure-agent-8a651ad3
-      ConfigMap/secure-agent-80ed3ea6
+      ConfigMap/secure-agent-356c9c83
+      ConfigMap/secure-agent-f4252323
+      ConfigMap/secure-agent-cf64ec96
       ConfigMap/secure-config-0b899548
-      ConfigMap/secure-verify-65a0d37d
-      ConfigMap/secure-verify-efe8a775
-      Job.batch/secure-verify-16831916
+      ConfigMap/secure-verify-2d674fce
+      ConfigMap/secure-verify-cfc29315
+      Job.batch/secure-verify-4e34b26e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/secure
+      ServiceAccount/secure-servers
       Service/secure-0
       Service/secure-1
       Service/secure-2
@@ -563,8 +564,8 @@ metadata:
       Service/secure-sentinel
       ConfigMap/secure-client
       StatefulSet.apps/secure
-      PodDisruptionBudget.policy/secure
-      NetworkPolicy.networking.k8s.io/secure
+      PodDisruptionBudget.policy/secure-servers
+      NetworkPolicy.networking.k8s.io/secure-servers
       NetworkPolicy.networking.k8s.io/secure-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -996,7 +997,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: secure
+      serviceAccountName: secure-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -1014,11 +1015,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-b17a1ce3
+                  name: secure-agent-356c9c83
               - configMap:
-                  name: secure-agent-8a651ad3
+                  name: secure-agent-f4252323
               - configMap:
-                  name: secure-agent-80ed3ea6
+                  name: secure-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1090,7 +1091,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure
+  name: secure-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1108,7 +1109,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure
+  name: secure-servers
 spec:
   egress:
     - ports:
@@ -1302,7 +1303,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-16831916
+  name: secure-verify-4e34b26e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1315,7 +1316,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-a672a5c6
+        cdk8s-redis-sentinel/verifies: secure-ba319e48
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1407,9 +1408,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-65a0d37d
+                  name: secure-verify-2d674fce
               - configMap:
-                  name: secure-verify-efe8a775
+                  name: secure-verify-cfc29315
         - name: password
           secret:
             defaultMode: 288

@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a
+  name: shard-a-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -425,6 +425,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-a
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
 ---
 apiVersion: v1
 kind: Service
@@ -475,13 +476,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-b17a1ce3
-      ConfigMap/shard-a-agent-8a651ad3
-      ConfigMap/shard-a-agent-80ed3ea6
+      ConfigMap/shard-a-agent-356c9c83
+      ConfigMap/shard-a-agent-f4252323
+      ConfigMap/shard-a-agent-cf64ec96
       ConfigMap/shard-a-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/shard-a
+      ServiceAccount/shard-a-servers
       Service/shard-a-0
       Service/shard-a-1
       Service/shard-a-2
@@ -489,8 +490,8 @@ metadata:
       Service/shard-a-sentinel
       ConfigMap/shard-a-client
       StatefulSet.apps/shard-a
-      PodDisruptionBudget.policy/shard-a
-      NetworkPolicy.networking.k8s.io/shard-a
+      PodDisruptionBudget.policy/shard-a-servers
+      NetworkPolicy.networking.k8s.io/shard-a-servers
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -834,7 +835,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: shard-a
+      serviceAccountName: shard-a-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -852,11 +853,11 @@ spec:
               - configMap:
                   name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-b17a1ce3
+                  name: shard-a-agent-356c9c83
               - configMap:
-                  name: shard-a-agent-8a651ad3
+                  name: shard-a-agent-f4252323
               - configMap:
-                  name: shard-a-agent-80ed3ea6
+                  name: shard-a-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -884,7 +885,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a
+  name: shard-a-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -902,7 +903,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a
+  name: shard-a-servers
 spec:
   egress:
     - ports:
@@ -1020,7 +1021,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b
+  name: shard-b-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -1439,6 +1440,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-b
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
 ---
 apiVersion: v1
 kind: Service
@@ -1489,13 +1491,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-b17a1ce3
-      ConfigMap/shard-b-agent-8a651ad3
-      ConfigMap/shard-b-agent-80ed3ea6
+      ConfigMap/shard-b-agent-356c9c83
+      ConfigMap/shard-b-agent-f4252323
+      ConfigMap/shard-b-agent-cf64ec96
       ConfigMap/shard-b-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/shard-b
+      ServiceAccount/shard-b-servers
       Service/shard-b-0
       Service/shard-b-1
       Service/shard-b-2
@@ -1503,8 +1505,8 @@ metadata:
       Service/shard-b-sentinel
       ConfigMap/shard-b-client
       StatefulSet.apps/shard-b
-      PodDisruptionBudget.policy/shard-b
-      NetworkPolicy.networking.k8s.io/shard-b
+      PodDisruptionBudget.policy/shard-b-servers
+      NetworkPolicy.networking.k8s.io/shard-b-servers
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -1848,7 +1850,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: shard-b
+      serviceAccountName: shard-b-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -1866,11 +1868,11 @@ spec:
               - configMap:
                   name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-b17a1ce3
+                  name: shard-b-agent-356c9c83
               - configMap:
-                  name: shard-b-agent-8a651ad3
+                  name: shard-b-agent-f4252323
               - configMap:
-                  name: shard-b-agent-80ed3ea6
+                  name: shard-b-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -1898,7 +1900,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b
+  name: shard-b-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -1916,7 +1918,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b
+  name: shard-b-servers
 spec:
   egress:
     - ports:
@@ -2034,7 +2036,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c
+  name: shard-c-servers
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -2453,6 +2455,7 @@ spec:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-c
     app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
 ---
 apiVersion: v1
 kind: Service
@@ -2503,13 +2506,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-b17a1ce3
-      ConfigMap/shard-c-agent-8a651ad3
-      ConfigMap/shard-c-agent-80ed3ea6
+      ConfigMap/shard-c-agent-356c9c83
+      ConfigMap/shard-c-agent-f4252323
+      ConfigMap/shard-c-agent-cf64ec96
       ConfigMap/shard-c-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
-      ServiceAccount/shard-c
+      ServiceAccount/shard-c-servers
       Service/shard-c-0
       Service/shard-c-1
       Service/shard-c-2
@@ -2517,8 +2520,8 @@ metadata:
       Service/shard-c-sentinel
       ConfigMap/shard-c-client
       StatefulSet.apps/shard-c
-      PodDisruptionBudget.policy/shard-c
-      NetworkPolicy.networking.k8s.io/shard-c
+      PodDisruptionBudget.policy/shard-c-servers
+      NetworkPolicy.networking.k8s.io/shard-c-servers
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -2862,7 +2865,7 @@ spec:
         runAsUser: 999
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: shard-c
+      serviceAccountName: shard-c-servers
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - labelSelector:
@@ -2880,11 +2883,11 @@ spec:
               - configMap:
                   name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-b17a1ce3
+                  name: shard-c-agent-356c9c83
               - configMap:
-                  name: shard-c-agent-8a651ad3
+                  name: shard-c-agent-f4252323
               - configMap:
-                  name: shard-c-agent-80ed3ea6
+                  name: shard-c-agent-cf64ec96
         - name: auth
           secret:
             defaultMode: 288
@@ -2912,7 +2915,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c
+  name: shard-c-servers
 spec:
   maxUnavailable: 1
   selector:
@@ -2930,7 +2933,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c
+  name: shard-c-servers
 spec:
   egress:
     - ports:

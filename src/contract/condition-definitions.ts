@@ -22,6 +22,8 @@ export interface ConditionDefinition {
   readonly isCausedByPods?: true;
   /** Whether the condition keeps the pod from starting. `status` then hides the pod's other problems. */
   readonly blocksStart?: true;
+  /** Set if `fix` changes the topology while the pod cannot start. `status` then prints commands that recreate the pod. */
+  readonly recreates?: 'pods';
   /** The alert's summary, which follows the pod's name. */
   readonly summary: string;
   readonly description: string;
@@ -32,6 +34,7 @@ export interface ConditionDefinition {
 const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
   VolumeNotWritable: {
     ...REQUIREMENTS.VolumeNotWritable,
+    recreates: 'pods',
     severity: 'critical',
     forSeconds: 60,
     summary: 'has no permission to use its volume',
@@ -47,6 +50,7 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
   },
   LauncherUnreachable: {
     ...REQUIREMENTS.LauncherUnreachable,
+    recreates: 'pods',
     severity: 'critical',
     forSeconds: 60,
     summary: 'has a container runtime that does not share named pipes',

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { topologyOf } from '../../contract/names.js';
 import { asInvoked, type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
 import { objectsTogether, topologiesIn } from '../shared/manifest-input.js';
@@ -143,7 +144,7 @@ export interface Comparison {
   readonly verdict?: Verdict;
   /** The effects of the change, most severe first. */
   readonly findings: readonly DiffFinding[];
-  /** The warnings about the new version's images, whether or not they change. Undefined if there are none. */
+  /** The warnings about the new version's images, and about unchecked objects. Undefined if there are none. */
   readonly warnings?: readonly string[];
   /** The added, changed and removed objects, such as `Service cache`. Empty when comparing with a live cluster. */
   readonly objects: {
@@ -163,12 +164,13 @@ export interface TopologyPair {
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
   /**
-   * Whether `before` was read from the cluster. If so, `diff` compares only the fields that its rules read. Comparing
-   * whole objects would always find differences, because the API server returns more objects and fields than were
-   * applied.
-   * @default false
+   * The cluster's objects with the names of the topology's objects. If set, `before` is from the cluster too, and `diff`
+   * compares only the fields that its rules read, because the API server returns more objects and fields than were applied.
+   * @default - both versions are manifests
    */
-  readonly isLive?: boolean;
+  readonly existing?: readonly KubeObject[];
+  /** The reason why `existing` may be incomplete. @default - it is complete */
+  readonly unchecked?: string;
   /** The namespace and context to add to suggested commands. @default - the namespace in the manifests */
   readonly place?: KubectlProps;
 }
@@ -179,21 +181,34 @@ const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
 export function compare(pair: TopologyPair): Comparison {
-  const outdated = imageWarnings(pair.after ?? []);
-  return { ...effectsOf(pair), ...(outdated.length > 0 && { warnings: outdated }) };
+  const unchecked = pair.unchecked ? [`Not all objects were checked for name collisions: ${pair.unchecked}`] : [];
+  const all = [...imageWarnings(pair.after ?? []), ...unchecked];
+  return { ...effectsOf(pair), ...(all.length > 0 && { warnings: all }) };
+}
+
+/** Reports the objects of other applications that an apply would overwrite. */
+function* collisions({ after, existing }: DiffSides): Generator<DiffFinding> {
+  const isOwn = ({ metadata }: KubeObject) => topologyOf(metadata.labels) === after.name;
+  const own = byName(after.objects.filter(isOwn));
+  for (const name of byName(existing.filter((object) => !isOwn(object))).keys()) {
+    const message = `An apply overwrites the ${name}, which does not belong to this topology`;
+    const advice = 'Rename that object, or the topology if it is not deployed yet';
+    if (own.has(name)) yield { area: 'topology', kind: 'danger', field: 'metadata.name', message, advice };
+  }
 }
 
 function effectsOf(pair: TopologyPair): Comparison {
-  const { topology, before = [], after = [], operand, isLive = false, place } = pair;
+  const { topology, before = [], after = [], operand, existing, place } = pair;
   const name = posix.basename(topology);
   const sides = {
     before: new TopologyManifest(name, before),
     after: new TopologyManifest(name, after),
     operand,
+    existing: existing ?? [],
   };
-  const objects = isLive ? NO_OBJECTS : differences(before, after);
+  const objects = existing ? NO_OBJECTS : differences(before, after);
   if (before.length === 0 || after.length === 0) {
-    const findings = after.length === 0 ? [removed(sides.before)] : [];
+    const findings = after.length === 0 ? [removed(sides.before)] : [...collisions(sides)];
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
   const old = byName(before);
@@ -201,6 +216,7 @@ function effectsOf(pair: TopologyPair): Comparison {
   // The other rules read the agent's settings, and assume that it acts on them.
   const rules = incomplete.length > 0 ? VOLUMES : RULES;
   const facts = [
+    ...collisions(sides),
     ...libraryChange(sides),
     ...incomplete,
     ...unusualRollouts(sides),

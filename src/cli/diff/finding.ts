@@ -1,3 +1,4 @@
+import type { KubeObject } from '../shared/kubernetes.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The categories of the effects that `diff` reports, in the order in which they are shown. */
@@ -46,6 +47,8 @@ export interface DiffSides {
   readonly after: TopologyManifest;
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
+  /** The objects in the cluster with the names of the topology's objects. Empty without `--cluster`. */
+  readonly existing: readonly KubeObject[];
 }
 
 /** A `diff` rule, which compares one value in a topology's old and new versions, and describes the effect. */

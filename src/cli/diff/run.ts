@@ -1,18 +1,20 @@
 import { statSync } from 'node:fs';
 import { basename, extname, join, posix } from 'node:path';
+import { objectNames, topologyOf } from '../../contract/names.js';
 import { alignRow } from '../../contract/table.js';
 import { parseTopology, readTopologyText, STDIN } from '../../topology-file/load.js';
 import type { diffCommand } from '../commands/local.js';
 import { belowCharts, DIST, fileOfTopology, idOf, isFolder, isName, pathOf, writtenIds } from '../shared/charts.js';
 import { groupBy } from '../shared/collections.js';
 import { EXIT, interruptible, type OptionsOf, UsageError } from '../shared/command.js';
-import { asInvoked, Kubectl, type KubectlProps } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/kubernetes.js';
+import { asInvoked, Kubectl, type KubectlProps, withoutKlog } from '../shared/kubectl.js';
+import { findObject, isServerSet, type KubeObject } from '../shared/kubernetes.js';
 import {
   type DiffSide,
   MAX_MANIFEST_BYTES,
   objectsBelow,
   objectsIn,
+  severalEnvironments,
   topologiesIn,
   withoutNamespace,
 } from '../shared/manifest-input.js';
@@ -104,7 +106,8 @@ async function live(
     const place = { namespace: namespaceOf(objects, namespace), context };
     const before = (await fetchRunning(topology, new Kubectl(place), signal)).map(withoutNamespace);
     const pair = { before, after: objects.map(withoutNamespace), operand: commandOperand(operand(id), id) };
-    found.push(compare({ ...pair, topology: id, isLive: true, place }));
+    const existing = await fetchExisting(topology, objects, place, signal);
+    found.push(compare({ ...pair, ...existing, topology: id, place }));
   }
   return found;
 }
@@ -141,6 +144,7 @@ export function sideOf(operand: string, as?: string): DiffSide {
   const stats = statSync(operand, { throwIfNoEntry: false });
   const path = isName(operand) && !stats ? fileOfTopology(operand) : operand;
   const side = stats?.isDirectory() ? topologiesBelow(path) : topologiesIn(objectsOf(path, as));
+  if ([...side.values()].some((objects) => objects.filter(isServerSet).length > 1)) throw severalEnvironments(operand);
   if (side.size > 0) return side;
   throw new UsageError(`${operand} contains no topology. Pass a topology file, or the folder of its manifests.`);
 }
@@ -181,8 +185,8 @@ function topologiesBelow(folder: string): DiffSide {
 }
 
 /**
- * The kinds of object that are compared with the cluster. Secrets are never read. Jobs are left out because a change
- * creates a new Job instead of updating the old one. Pods are read only for their readiness.
+ * The kinds of object that are compared with the cluster. Jobs are left out because a change creates a new Job instead
+ * of updating the old one. Pods are read only for their readiness.
  */
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
 
@@ -191,6 +195,23 @@ async function fetchRunning(name: string, kubectl: Kubectl, signal?: AbortSignal
   const items = await kubectl.listTopology(KINDS.join(','), name, { signal });
   // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
   return topologiesIn(items).get(name) ?? [];
+}
+
+/** Fetches the objects that have the names of a topology's objects, and the Secret that its Job with a Role generates. */
+async function fetchExisting(name: string, objects: readonly KubeObject[], place: KubectlProps, signal: AbortSignal) {
+  const secret: KubeObject = { apiVersion: 'v1', kind: 'Secret', metadata: { name: objectNames(name).secret } };
+  const own = objects.filter(({ metadata }) => topologyOf(metadata.labels) === name);
+  const wanted = findObject(own, { kind: 'Role', name: secret.metadata.name }) ? [...own, secret] : own;
+  // Unlike --namespace, this allows objects in other namespaces, such as a dashboard.
+  const items = wanted.map((one) => ({ ...one, metadata: { namespace: place.namespace, ...one.metadata } }));
+  const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  const args = ['get', '-f', '-', '--ignore-not-found', '-o', 'json'];
+  const { code, stdout, stderr } = await new Kubectl({ context: place.context }).attempt(args, { stdin, signal });
+  // After an unknown or forbidden kind, kubectl still prints the other objects.
+  return {
+    existing: objectsIn(stdout),
+    unchecked: code === 0 ? undefined : withoutKlog(stderr).split('\n')[0] || 'no reply',
+  };
 }
 
 const COLORS = { refused: 'red', danger: 'yellow' } as const;

@@ -53,9 +53,7 @@ export class TopologyManifest {
   /** The value of one of the agent's environment variables. */
   setting(name: string): string | undefined {
     const servers = this.workload('server');
-    const value = servers && agentVariableOf(servers, name);
-    // Pods from earlier versions have this variable under another name.
-    return value ?? (name === 'STRICT' ? this.setting('FENCE') : undefined);
+    return servers && agentVariableOf(servers, name);
   }
 
   /**

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 
@@ -68,6 +69,8 @@ export class Interrupted extends Error {
  */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController();
+  // Each running kubectl listens to the signal, and Node.js warns about more than ten listeners.
+  setMaxListeners(0, controller.signal);
   // The handler stays installed, so that a second signal does not interrupt the cleanup.
   const onSignal = (name: NodeJS.Signals) => controller.abort(new Interrupted(name));
   for (const name of SIGNALS) process.on(name, onSignal);

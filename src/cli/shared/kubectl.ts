@@ -143,7 +143,7 @@ export function isForbidden(message: string): boolean {
 }
 
 /** Removes the klog lines from kubectl's standard error, which leaves the error message. */
-function withoutKlog(stderr: string): string {
+export function withoutKlog(stderr: string): string {
   return stderr
     .split('\n')
     .filter((line) => !/^[EWIF]\d{4} /.test(line))
@@ -165,11 +165,12 @@ export function withTargetFlags({ context, namespace }: KubectlProps, line: stri
 
 /**
  * Prefixes this CLI's commands in a text with `npx` if it was started through npx, and so may not be in the user's `PATH`.
+ * The commands then use the package's name, because npx would download and run another package called `cdkrs`.
  */
 export function asInvoked(text: string): string {
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;
   const isNpx = event === 'npx' && /^["']?(cdk8s-redis-sentinel|cdkrs)\b/.test(script);
-  return isNpx ? text.replace(/(?<=^|[Rr]un |: )(?=(cdk8s-redis-sentinel|cdkrs) )/g, 'npx ') : text;
+  return isNpx ? text.replace(/(?<=^|[Rr]un |: )(cdk8s-redis-sentinel|cdkrs) /g, 'npx cdk8s-redis-sentinel ') : text;
 }
 
 /** Quotes a word for a shell if it contains special characters. */

@@ -9,7 +9,7 @@ import type {
 } from 'kubernetes-types/core/v1.js';
 import type { LabelSelector, ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import { type InventoryEntry, VERSION_ANNOTATION } from '../../contract/inventory.js';
-import { COMPONENT, type Labels, MANAGED_BY } from '../../contract/names.js';
+import { COMPONENT, type Labels, topologyOf } from '../../contract/names.js';
 
 /** Any Kubernetes object. Unlike in `kubernetes-types`, `apiVersion`, `kind` and `metadata.name` are required. */
 export interface KubeObject {
@@ -88,7 +88,7 @@ export function configMapsIn({ configMap, projected }: Volume): ConfigMapProject
 
 /** Whether an object is the StatefulSet of a topology's servers. */
 export function isServerSet({ kind, metadata: { labels = {} } }: KubeObject): boolean {
-  return kind === 'StatefulSet' && labels[COMPONENT] === 'server' && MANAGED_BY in labels;
+  return kind === 'StatefulSet' && labels[COMPONENT] === 'server' && topologyOf(labels) !== undefined;
 }
 
 /** Returns the version of the library that generated a topology's objects, if they record it. */

@@ -55,12 +55,14 @@ export function serverSetAt(operand: string): KubeObject | undefined {
   const matches = sets.filter((set) => wanted === undefined || [set.metadata.name, qualified(set)].includes(wanted));
   if (matches.length === 1) return matches[0];
   if (sets.length === 0) throw noTopologyIn(path);
-  if (matches.length > 1 && new Set(matches.map(qualified)).size === 1) {
-    throw new UsageError(`${path} holds the same topology several times. Pass the file or folder of one environment.`);
-  }
+  if (matches.length > 1 && new Set(matches.map(qualified)).size === 1) throw severalEnvironments(path);
   const problem = matches.length === 0 ? `has no topology '${wanted}'` : 'holds several topologies';
   const choices = new Set(sets.map((set) => `${path}:${qualified(set)}`));
   throw new UsageError(`${path} ${problem}. Use one of: ${[...choices].join(', ')}.`);
+}
+
+export function severalEnvironments(path: string): UsageError {
+  return new UsageError(`${path} holds the same topology several times. Pass the file or folder of one environment.`);
 }
 
 export function noTopologyIn(path: string): UsageError {

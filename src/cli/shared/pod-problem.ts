@@ -9,6 +9,21 @@ export type PodProblem =
   /** The pod is not ready. If `containers` is empty, its node may be down. */
   | { readonly kind: 'not-ready'; readonly containers: readonly string[] };
 
+/** The way to solve a problem. */
+export interface Advice {
+  readonly fix: string;
+  /**
+   * Set if the fix is a change to the topology. It names the objects that the change cannot update while the pods are
+   * unable to start. `status` then prints commands that **delete** those objects.
+   */
+  readonly recreates?: 'pods' | 'pods-and-volumes';
+}
+
+/** Returns the advice to change a setting of the topology's pods. */
+export function podChange(fix: string): Advice {
+  return { fix, recreates: 'pods' };
+}
+
 /** The waiting reasons that are normal during startup. */
 const STARTING = ['PodInitializing', 'ContainerCreating'];
 
@@ -38,10 +53,7 @@ export function podProblem({ metadata, status }: Pod, ready: boolean): PodProble
 }
 
 /** Describes a pod's problem and its fix. `message` is the rest of a sentence that starts with `Pod NAME`. */
-export function describePodProblem(
-  name: string,
-  problem: PodProblem,
-): { readonly message: string; readonly fix: string } {
+export function describePodProblem(name: string, problem: PodProblem): Advice & { readonly message: string } {
   const describe = `kubectl describe pod ${name}`;
   switch (problem.kind) {
     case 'stopping':
@@ -55,17 +67,14 @@ export function describePodProblem(
         /\.? (no new claims to deallocate, )?preemption: .*|\.$/s,
         '',
       );
-      return {
-        message: `cannot be scheduled: ${why}`,
-        fix: SCHEDULING.find(([text]) => text.test(why))?.[1] ?? describe,
-      };
+      const advice = SCHEDULING.find(([text]) => text.test(why))?.[1] ?? { fix: describe };
+      return { ...advice, message: `cannot be scheduled: ${why}`, fix: advice.fix.replace('POD', name) };
     }
     case 'waiting': {
-      const { container, reason, message } = problem;
-      return {
-        message: `cannot start its container ${container}: ${reason}${message ? `, ${message}` : ''}`,
-        fix: WAITING.find(([reasons]) => reasons.test(reason))?.[1](name, container) ?? describe,
-      };
+      const { container, reason, message: detail } = problem;
+      const message = `cannot start its container ${container}: ${reason}${detail ? `, ${detail}` : ''}`;
+      if (/^(ErrImage|ImagePull|InvalidImage)/.test(reason)) return { message, ...podChange(IMAGE_FIX) };
+      return { message, fix: /^CrashLoop/.test(reason) ? `kubectl logs ${name} -c ${container} --previous` : describe };
     }
     case 'not-ready': {
       const { containers } = problem;
@@ -75,44 +84,48 @@ export function describePodProblem(
   }
 }
 
+const IMAGE_FIX = "Correct the topology's `engine`, `images`, `registry` or `pod.imagePullSecrets`.";
+
 /**
  * The advice for an unschedulable pod, selected by a pattern in the scheduler's message. The first match is used.
+ * `POD` stands for the pod's name.
  *
  * The message contains a reason for every node. In most clusters, taints and selectors keep the pod off some nodes on
  * purpose. They are rarely the real cause, so their patterns come late in this list.
  */
-const SCHEDULING: readonly (readonly [RegExp, string])[] = [
+const SCHEDULING: readonly (readonly [RegExp, Advice])[] = [
   [
     /unbound .*PersistentVolumeClaim/,
-    'Set `persistence.storageClass` to an existing StorageClass (kubectl get storageclass). If the class exists, run kubectl describe pvc to see why it creates no volume.',
+    {
+      fix: 'Set `persistence.storageClass` to an existing StorageClass (kubectl get storageclass). If the class exists, run kubectl describe pvc data-POD to see why it creates no volume.',
+      recreates: 'pods-and-volumes',
+    },
   ],
   [
     /persistentvolumeclaim|volume node affinity|persistent volumes/i,
-    'Check the PVC and its StorageClass: kubectl describe pvc',
+    { fix: 'Check the PVC and its StorageClass: kubectl describe pvc data-POD' },
   ],
-  [/Insufficient cpu/, 'Add a node with enough capacity, or lower the CPU requests in `resources`.'],
-  [/Insufficient|Too many pods/, 'Add a node with enough capacity, or lower `memory` or `resources` in the topology.'],
+  [/Insufficient cpu/, podChange('Add a node with enough capacity, or lower the CPU requests in `resources`.')],
+  [
+    /Insufficient|Too many pods/,
+    podChange('Add a node with enough capacity, or lower `memory` or `resources` in the topology.'),
+  ],
   // Newer schedulers do not name taints, so their message does not show whether a node is out of service.
   [
     /anti-affinity|topology spread/,
-    'Add a node, or let pods share a node with `spread: preferred`. If a lost node has returned, remove its taint: see docs/runbooks.md#a-lost-node',
+    podChange(
+      'Add a node, or let pods share a node with `spread: preferred`. If a lost node has returned, remove its taint: see docs/runbooks.md#a-lost-node',
+    ),
   ],
   [
     /node affinity\/selector/,
-    "Correct the topology's `pod.nodeSelector` or affinity, or label a node: kubectl get nodes --show-labels",
+    podChange(
+      "Correct the topology's `pod.nodeSelector` or affinity, or label a node: kubectl get nodes --show-labels",
+    ),
   ],
   [
     /untolerated taint/,
-    'Add a toleration for the taint to `pod.tolerations`, or repair the node: kubectl describe nodes',
+    podChange('Add a toleration for the taint to `pod.tolerations`, or repair the node: kubectl describe nodes'),
   ],
-  [/unschedulable/, 'Uncordon a node: kubectl uncordon NODE'],
-];
-
-/** The advice for a container that cannot start. Each pattern matches a reason such as `ImagePullBackOff`. */
-const WAITING: readonly (readonly [RegExp, (pod: string, container: string) => string])[] = [
-  [
-    /^(ErrImage|ImagePull|InvalidImage)/,
-    () => "Correct the topology's `engine`, `images`, `registry` or `pod.imagePullSecrets`.",
-  ],
-  [/^CrashLoop/, (pod, container) => `kubectl logs ${pod} -c ${container} --previous`],
+  [/unschedulable/, { fix: 'Uncordon a node: kubectl uncordon NODE' }],
 ];

@@ -6,6 +6,7 @@ import type { Verdict } from '../../contract/verification.js';
 import type { Workload } from '../../contract/workload.js';
 import type { WriterRecord } from '../../contract/writer.js';
 import { type KubectlProps, shellQuote } from '../shared/kubectl.js';
+import type { Advice } from '../shared/pod-problem.js';
 import type { Target } from '../shared/target.js';
 
 /**
@@ -70,14 +71,13 @@ export interface PasswordRow {
   readonly states: readonly (PasswordStatus & { readonly pods: readonly string[] })[];
 }
 
-export interface Finding {
+export interface Finding extends Advice {
   /**
    * The severity. An `error` makes the topology's overall health `unhealthy`. `degraded` and `unknown` result in the
    * health of the same name. A `warning` does not affect the health.
    */
   readonly kind: 'error' | 'degraded' | 'unknown' | 'warning';
   readonly message: string;
-  readonly fix: string;
   /** The type of the condition that an agent has published. @default - the finding is not a condition */
   readonly condition?: string;
   /** The page and section with more help. */

@@ -1,3 +1,4 @@
+import type { LabelSelector } from 'kubernetes-types/meta/v1.js';
 import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
 import {
   HASH_SUFFIX,
@@ -8,7 +9,7 @@ import {
   referenceOf,
 } from '../../contract/inventory.js';
 import { parseLog } from '../../contract/log.js';
-import { COMPONENT, type Names, objectNames, RUN_LABEL, TOPOLOGY } from '../../contract/names.js';
+import { COMPONENT, type Names, objectNames, RUN_LABEL, TOPOLOGY, topologyOf } from '../../contract/names.js';
 import { groupBy } from '../shared/collections.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
 import {
@@ -39,6 +40,10 @@ export interface ObservedObjects {
    * The values in Secrets and ConfigMaps are removed. A Secret key with an empty value counts as missing.
    */
   readonly found: readonly KubeObject[];
+  /** The objects in `inventory` that exist, but belong to another application. They are not in `found`. @default - none */
+  readonly foreign?: readonly KubeObject[];
+  /** The kinds whose CRDs are not installed. @default - none */
+  readonly unknownKinds?: readonly string[];
   /** The kinds that could not be read, each with kubectl's error. */
   readonly unreadable: Readonly<Record<string, string>>;
   /** All pods, including those of proxies and Jobs. */
@@ -60,10 +65,11 @@ export async function observeObjects(
   const sets = listed.filter(({ kind }) => kind === 'StatefulSet');
   const inventory = inventoryOf(objectNames(topology), sets);
   const unreadable: Record<string, string> = {};
+  const unknownKinds: string[] = [];
   const getKind = (entries: readonly [InventoryEntry, ...InventoryEntry[]]) =>
     get(entries, kubectl, options).catch(({ message }: Error) => {
-      // If a kind's CRD is not installed, its objects count as missing instead of unreadable.
-      if (!message.includes("doesn't have a resource type")) unreadable[entries[0].kind] = message;
+      if (message.includes("doesn't have a resource type")) unknownKinds.push(entries[0].kind);
+      else unreadable[entries[0].kind] = message;
       return [];
     });
   const getByKind = async (entries: readonly InventoryEntry[]) =>
@@ -73,10 +79,20 @@ export async function observeObjects(
   const unseen = (entries: readonly InventoryEntry[], seen: readonly KubeObject[]) =>
     entries.filter((entry) => !findObject(seen, entry));
   const known = [...sets, ...planned];
-  const deployed = [...known, ...(await getAll(unseen(inventory, known)))];
+  const named = await getAll(unseen(inventory, known));
+  const foreign = named.filter((one) => topologyOf(one.metadata.labels) !== topology || hasForeignSelector(one, sets));
+  const deployed = [...known, ...named.filter((object) => !foreign.includes(object))];
   const references = deployed.flatMap((object) => referencesOf(templateOf(object)?.spec));
   const found = [...deployed, ...(await getAll(unseen(references, deployed)))];
-  return { inventory, found, unreadable, pods: listed.filter(({ kind }) => kind === 'Pod') as Pod[] };
+  const pods = listed.filter(({ kind }) => kind === 'Pod') as Pod[];
+  return { inventory, found, foreign, unknownKinds, unreadable, pods };
+}
+
+/** An apply merges selectors. A policy or budget can then have the topology's labels, but select none of its pods. */
+function hasForeignSelector({ kind, spec }: KubeObject, sets: readonly KubeObject[]): boolean {
+  const { podSelector, selector = podSelector } = (spec ?? {}) as Record<string, LabelSelector | undefined>;
+  const isOnPods = (key: string) => sets.every((set) => templateOf(set)?.metadata?.labels?.[key] !== undefined);
+  return /Policy|Budget/.test(kind) && !Object.keys(selector?.matchLabels ?? {}).every(isOnPods);
 }
 
 /**
@@ -103,10 +119,11 @@ async function get(entries: readonly InventoryEntry[], kubectl: Kubectl, options
 /** Drops the values of Secrets and ConfigMaps, so that no value can be printed by accident. */
 function withoutValues(object: KubeObject): KubeObject {
   const { apiVersion, kind, metadata, data, binaryData } = object;
+  const { name, labels } = metadata;
   if (kind !== 'Secret' && kind !== 'ConfigMap') return object;
   const entries = Object.entries({ ...(data as object), ...(binaryData as object) });
   const keys = entries.filter(([, value]) => value !== '' || kind === 'ConfigMap').map(([key]) => [key, true]);
-  return { apiVersion, kind, metadata: { name: metadata.name }, data: Object.fromEntries(keys) };
+  return { apiVersion, kind, metadata: { name, labels }, data: Object.fromEntries(keys) };
 }
 
 /** Returns the advice to apply the manifests again. Used if an object is missing or differs from its manifest. */
@@ -123,11 +140,12 @@ export function severityOf(components: readonly (string | undefined)[]): Finding
 }
 
 /**
- * Reports Kubernetes objects that are missing, incomplete or scaled. `status` lists these problems first, because
- * they cause most other problems.
+ * Reports Kubernetes objects that are taken over, missing, incomplete or scaled. `status` lists these problems first,
+ * because they cause most other problems.
  */
 export function objectFindings(topology: string, seen: ObservedObjects): Finding[] {
   return [
+    ...foreignFindings(topology, seen),
     ...missingFindings(topology, seen),
     ...scaleFindings(topology, seen),
     ...referenceFindings(topology, seen),
@@ -136,8 +154,8 @@ export function objectFindings(topology: string, seen: ObservedObjects): Finding
   ];
 }
 
-function isMissing(entry: InventoryEntry, { found, unreadable }: ObservedObjects): boolean {
-  return !findObject(found, entry) && unreadable[entry.kind] === undefined;
+function isMissing(entry: InventoryEntry, { found, foreign = [], unreadable }: ObservedObjects): boolean {
+  return !findObject([...found, ...foreign], entry) && unreadable[entry.kind] === undefined;
 }
 
 /** Returns the names of the unready pods of these components. Such pods may be waiting for a missing object. */
@@ -146,16 +164,28 @@ function unreadyPods({ pods }: ObservedObjects, components: readonly (string | u
   return affected.map(({ metadata }) => metadata.name);
 }
 
+function* foreignFindings(topology: string, { foreign = [] }: ObservedObjects): Generator<Finding> {
+  if (foreign.length === 0) return;
+  yield {
+    kind: 'error',
+    message: `Another application has taken over ${foreign.map(({ kind, metadata }) => `${kind} ${metadata.name}`).join(', ')}, which the topology needs.`,
+    fix: `Deploy that application with other names for its objects. Then delete these objects, because an apply would merge their selectors. ${applyAgain(topology)}`,
+    explains: foreign.map(({ metadata }) => metadata.name),
+  };
+}
+
 function* missingFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
   const missing = seen.inventory.filter((entry) => isMissing(entry, seen));
   if (missing.length === 0) return;
   const namesOf = (...kinds: string[]) => missing.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   // An agent does not start until the Services of all server and Sentinel pods resolve in DNS.
   const blocksAgents = namesOf('Service').some((name) => /-\d+$/.test(name));
+  const unknown = missing.filter(({ kind }) => seen.unknownKinds?.includes(kind));
+  const crds = [...new Set(unknown.map(({ kind, group }) => `${kind} (${group})`))].join(', ');
   yield {
     kind: 'error',
     message: `${missing.map(({ kind, name }) => `${kind} ${name}`).join(', ')} ${missing.length > 1 ? 'are' : 'is'} missing.`,
-    fix: applyAgain(topology),
+    fix: `${crds && `Install the operator that has the CRDs for ${crds}. `}${applyAgain(topology)}`,
     explains: [
       ...missing.map(referenceOf),
       ...namesOf('Service'),
@@ -279,8 +309,9 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory, pod
   for (const pod of newestFirst(pods.filter(({ spec }) => spec.serviceAccountName === name))) {
     const problem = podProblem(pod, true);
     if (problem && problem.kind !== 'stopping') {
-      const { message, fix } = describePodProblem(pod.metadata.name, problem);
-      return { message: `Secret ${name} is missing, because the pod of its Job ${message}.`, fix, isTransient: true };
+      const cause = describePodProblem(pod.metadata.name, problem);
+      const message = `Secret ${name} is missing, because the pod of its Job ${cause.message}.`;
+      return { ...cause, message, isTransient: true };
     }
     const exit = pod.status?.containerStatuses?.find(({ name }) => name === 'create-secret')?.state?.terminated;
     if (exit?.exitCode === 0) break;

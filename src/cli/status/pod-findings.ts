@@ -4,7 +4,7 @@ import { outdatedImages } from '../../contract/versions/outdated.js';
 import { groupBy } from '../shared/collections.js';
 import { type KubectlProps, withTargetFlags } from '../shared/kubectl.js';
 import { oomKillFix } from '../shared/oom-kills.js';
-import { describePodProblem } from '../shared/pod-problem.js';
+import { type Advice, describePodProblem, podChange } from '../shared/pod-problem.js';
 import { componentSubject, DAMAGED_DATA, type Finding, type PasswordRow, type Wait } from './evaluation.js';
 import type { AgentView, Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
 
@@ -19,7 +19,7 @@ export function oomKillFindings(pods: readonly ObservedPod[]): Finding[] {
     return {
       kind: group.every(({ ready }) => ready) ? 'warning' : 'error',
       message: `The container ${container} of ${group.map(({ pod }) => pod).join(', ')} exceeded its memory limit, and was OOMKilled about ${minutes} min ago.`,
-      fix: oomKillFix(container),
+      ...podChange(oomKillFix(container)),
     };
   });
 }
@@ -48,6 +48,7 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
       kind: 'error',
       message: `${podsText(names)} ${first.message}.`,
       fix: first.fix,
+      recreates: first.recreates,
       about: names,
       explains: names,
       isTransient: true,
@@ -58,15 +59,19 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
 const DAMAGE = /A damaged data file/;
 
 /** The advice for waits with a known cause. Each pattern matches the agent's reason. */
-const WAIT_FIXES: readonly (readonly [RegExp, string])[] = [
-  [DAMAGE, 'Salvage the readable data. See docs/runbooks.md#a-damaged-data-file'],
+const WAIT_FIXES: readonly (readonly [RegExp, Advice])[] = [
+  [DAMAGE, { fix: 'Salvage the readable data. See docs/runbooks.md#a-damaged-data-file' }],
   [
     /^names do not resolve/,
-    "Set `clusterDomain` to the cluster's DNS domain, if these names end in another one. Otherwise check the DNS pods and the NetworkPolicies.",
+    podChange(
+      "Set `clusterDomain` to the cluster's DNS domain, if these names end in another one. Otherwise check the DNS pods and the NetworkPolicies.",
+    ),
   ],
   [
     /\b(EACCES|EPERM)\b/,
-    "Set `pod.securityContext.runAsUser` and `fsGroup` to the IDs that own the volume's files, or change the owner of the files.",
+    podChange(
+      "Set `pod.securityContext.runAsUser` and `fsGroup` to the IDs that own the volume's files, or change the owner of the files.",
+    ),
   ],
 ];
 
@@ -75,9 +80,9 @@ export function waitFindings(waiting: readonly Wait[]): Finding[] {
   return groupPods(waiting, (wait) => `${wait.process} ${wait.reason}`).map(({ pods, first }) => ({
     kind: 'error',
     message: `The ${first.process} of ${pods.join(', ')} ${first.seconds === undefined ? 'is waiting' : `has waited for ${first.seconds} s`}: ${first.reason}.`,
-    fix:
-      WAIT_FIXES.find(([reason]) => reason.test(first.reason))?.[1] ??
-      `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
+    ...(WAIT_FIXES.find(([reason]) => reason.test(first.reason))?.[1] ?? {
+      fix: `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
+    }),
     about: pods,
     explains: DAMAGE.test(first.reason) ? [...pods, DAMAGED_DATA] : pods,
   }));
@@ -113,7 +118,7 @@ function groupPods<T extends { readonly pod: string }>(items: readonly T[], keyO
 }
 
 /** Stands in for a condition that only a newer agent has. */
-const UNKNOWN_CONDITION: Pick<ConditionDefinition, 'finding' | 'fix' | 'causes' | 'isCausedByPods' | 'blocksStart'> = {
+const UNKNOWN_CONDITION: Partial<ConditionDefinition> & Pick<ConditionDefinition, 'finding' | 'fix'> = {
   finding: 'error',
   fix: 'Run the version of this command that created the manifests.',
 };
@@ -128,12 +133,13 @@ export function conditionFindings(topology: string, pods: readonly ObservedPod[]
     .map(({ first: condition, pods: [pod = '', ...others] }) => {
       const { type, message } = condition;
       const definition = CONDITION_LIST[rank(condition)]?.[1] ?? UNKNOWN_CONDITION;
-      const { finding, fix, causes = [], isCausedByPods, blocksStart } = definition;
+      const { finding, fix, causes = [], isCausedByPods, blocksStart, recreates } = definition;
       return {
         kind: finding,
         condition: type,
         message: `${pod}${others.length > 0 ? ` (like ${others.join(', ')})` : ''}: ${message}`,
         fix: fix.replace(/\bPOD\b/, pod).replace(/\bcdkrs \w+/, `$& ${topology}`),
+        recreates,
         runbook: `docs/runbooks.md#redissentinel${type.toLowerCase()}`,
         about: [`condition:${type}`, ...(isCausedByPods ? pods.map(({ name }) => name) : [])],
         explains: [...causes.map((symptom) => `condition:${symptom}`), ...(blocksStart ? [pod, ...others] : [])],

@@ -4,6 +4,7 @@ import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { componentOf, containersOf, kubectlName, matches, type Pod, type Workload } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
+import { type Advice, podChange } from '../shared/pod-problem.js';
 import { componentSubject, type Finding } from './evaluation.js';
 import { type ObservedObjects, severityOf } from './objects.js';
 
@@ -61,7 +62,7 @@ export function refusalFindings(refusals: readonly Refusal[] = []): Finding[] {
     return {
       kind: kind === 'Job' ? 'warning' : severityOf([component]),
       message: `${kind} ${metadata.name} cannot create a pod. FailedCreate: ${refusal.message}`,
-      fix: fixOf(refusal),
+      ...adviceFor(refusal),
       explains: kind === 'Job' ? [] : [componentSubject(component)],
     };
   });
@@ -80,12 +81,12 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
   [/denied (the )?request/, 'See docs/policies.md for the settings and exceptions that admission policies need.'],
 ];
 
-function fixOf({ workload, message }: Refusal): string {
+function adviceFor({ workload, message }: Refusal): Advice {
   const fixes = new Set([
     ...limitRangeFixes(workload, message),
     ...FIXES.flatMap(([pattern, fix]) => (pattern.test(message) ? fix : [])),
   ]);
-  return [...fixes].join(' ') || `kubectl describe ${kubectlName(workload)}`;
+  return fixes.size > 0 ? podChange([...fixes].join(' ')) : { fix: `kubectl describe ${kubectlName(workload)}` };
 }
 
 /** The bounds of a LimitRange. Each pattern captures the resource and the bound from the event's message. */

@@ -38,7 +38,8 @@ export function* deploymentFindings({ found, pods }: ObservedObjects): Generator
     yield {
       kind: severityOf([component]),
       message: `Deployment ${name} has ${ready} of ${replicas} pods ready.${cause ? ` Pod ${pod.metadata.name} ${cause.message}.` : ''}`,
-      fix: cause?.fix ?? `kubectl describe replicaset -l ${COMPONENT}=${component}`,
+      fix: cause?.fix ?? `kubectl describe deployment ${name}`,
+      recreates: cause?.recreates,
       // A new proxy is not ready until it has found a master.
       about: component === 'proxy' && isRunning ? [...subject, NO_MASTER] : subject,
       explains: subject,

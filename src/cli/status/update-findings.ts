@@ -1,6 +1,5 @@
 import { CERTIFICATE_IN_USE } from '../../contract/agent-status.js';
-import { CONDITION_LIST } from '../../contract/condition-definitions.js';
-import { INSTANCE } from '../../contract/names.js';
+import { selector } from '../../contract/names.js';
 import {
   agentVariableOf,
   isRolledOut,
@@ -18,7 +17,7 @@ import type { Observation } from './observation.js';
 export const DEGRADED_UPDATE_GUIDE = 'docs/day-2.md#update-while-a-server-is-down';
 
 /**
- * Describes the outage that a rolling update of a running topology would cause. Returns undefined if there is none.
+ * Describes the outage or loss that a rolling update of a running topology would cause. Returns undefined if there is none.
  *
  * Kubernetes replaces pods from the highest ordinal down, and waits only for the pods that it has already passed. An
  * unready pod is therefore harmless if no ready pod has a higher ordinal, as after a change that failed at the first pod.
@@ -31,6 +30,11 @@ export function updateRisk(objects: readonly KubeObject[]): string | undefined {
   const ready = names.filter((name) => pods.some((pod) => pod.metadata.name === name && isReady(pod)));
   const next = ready.at(-1) ?? '';
   const down = names.filter((name, i) => !ready.includes(name) && i < names.indexOf(next));
+  if (ready.length === 1 && agentVariableOf(set, 'PERSISTENT') === 'no') {
+    const when =
+      down.length > 0 ? 'in a rolling update, which stops it first' : 'if it stops before another is in sync';
+    return `${next} is the only ready server, and has no volume. All data is lost ${when}`;
+  }
   const remainingReplicas = ready.length - 2;
   if (down.length === 0 || remainingReplicas >= Number(agentVariableOf(set, 'MIN_REPLICAS'))) return undefined;
   return `A rolling update would stop ${next} although ${down.join(' and ')} ${down.length > 1 ? 'are' : 'is'} not ready. Writes would then fail until ${next} is back`;
@@ -46,47 +50,48 @@ export function* updateFindings(objects: ObservedObjects): Generator<Finding> {
 }
 
 /**
- * Adds the commands that roll out a change to the first error whose fix names a key of the topology, in backticks.
+ * Adds the commands that roll out a change to the first error that has `recreates`, and removes that field.
  *
  * A rolling update replaces the last pod, and waits until it is ready. It therefore never reaches the other pods that
  * cannot start, and Kubernetes recreates them with their old template if they are deleted. It also rejects another size
  * or class of the volumes. A new StatefulSet has only the new template, and adopts the running pods and all volumes.
  */
 export function withRollout(topology: string, findings: readonly Finding[], objects?: ObservedObjects): Finding[] {
-  const cause = findings.find(
-    ({ kind, fix, condition }) => kind === 'error' && fix.includes('`') && mayBlockStart(condition),
-  );
-  if (!cause || !objects) return [...findings];
+  const cause = findings.find(({ kind, recreates }) => kind === 'error' && recreates);
+  const steps = cause && objects && rolloutSteps(topology, cause, objects);
+  return findings.map((finding) => {
+    const { recreates: _, ...rest } = finding;
+    return steps && finding === cause ? { ...rest, fix: `${rest.fix}\n${steps}` } : rest;
+  });
+}
+
+function rolloutSteps(topology: string, { recreates }: Finding, objects: ObservedObjects): string | undefined {
   const sets = objects.found.filter(({ kind }) => kind === 'StatefulSet') as Workload[];
   const podOf = (name: string) => objects.pods.find(({ metadata }) => metadata.name === name);
   // The deletion of a terminating pod would hang if its node is lost.
   const isBlocked = (pod?: Pod) => !pod || (!isReady(pod) && !pod.metadata.deletionTimestamp && hasNeverStarted(pod));
   const stuck = sets.filter((set) => podNamesOf(set).map(podOf).some(isBlocked));
-  if (stuck.length === 0) return [...findings];
+  if (stuck.length === 0) return undefined;
   const pods = stuck.flatMap(podNamesOf).filter((name) => podOf(name) && isBlocked(podOf(name)));
-  const unbound = `kubectl get pvc -l ${INSTANCE}=${topology} -o jsonpath='{.items[?(@.status.phase=="Pending")].metadata.name}'`;
+  const labels = Object.entries(selector(topology)).map((label) => label.join('='));
+  const unbound = `kubectl get pvc -l ${labels.join(',')} -o jsonpath='{.items[?(@.status.phase=="Pending")].metadata.name}'`;
   const commands = [
     // Nothing is deleted unless the manifests are there.
     `kubectl apply --dry-run=client -f dist/${topology}/`,
     `kubectl delete statefulset ${stuck.map(({ metadata }) => metadata.name).join(' ')} --cascade=orphan`,
     ...(pods.length > 0 ? [deleteUnlessReady(pods)] : []),
-    ...(cause.fix.includes('`persistence.storageClass`') ? [`${unbound} | xargs -r kubectl delete pvc`] : []),
+    ...(recreates === 'pods-and-volumes' ? [`${unbound} | xargs -r kubectl delete pvc`] : []),
     `kubectl apply -f dist/${topology}/`,
   ];
   const risk = riskOf(objects);
-  const steps = `${risk ? `${risk}. ` : ''}If you change the topology, synthesize it, and run these commands. They keep running pods and their volumes:`;
-  const fix = [cause.fix, steps, commands.join(' &&\n')].join('\n');
-  return findings.map((finding) => (finding === cause ? { ...finding, fix } : finding));
+  const introduction = `${risk ? `${risk}. ` : ''}If you change the topology, synthesize it, and run these commands. They delete no bound volume, and the update then replaces the running pods one at a time:`;
+  return `${introduction}\n${commands.join(' &&\n')}`;
 }
 
 /** The user may run the command late or twice. It must then not restart all servers at once. */
 function deleteUnlessReady(pods: readonly string[]): string {
   const unready = `awk '{ split($2, ready, "/") } ready[1] < ready[2] { print $1 }'`;
   return `kubectl get pod ${pods.join(' ')} --ignore-not-found --no-headers | ${unready} | xargs -r kubectl delete pod`;
-}
-
-function mayBlockStart(condition: string | undefined): boolean {
-  return condition === undefined || CONDITION_LIST.some(([type, { blocksStart }]) => type === condition && blocksStart);
 }
 
 function riskOf({ found, pods }: ObservedObjects): string | undefined {

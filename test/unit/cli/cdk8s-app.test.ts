@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { findingLines } from '../../../src/cli/status/table.js';
+import { labels } from '../../../src/contract/names.js';
 import { objectsOf } from './diff/topologies.js';
 import { FakeKubectl } from './support/fake-kubectl.js';
 import { json } from './support/observed-cluster.js';
@@ -28,7 +29,9 @@ describe('in a cdk8s app', () => {
   });
 
   test.each(['cache', 'dist', 'dist/shop.k8s.yaml'])('status %s advises applying dist/', async (operand) => {
-    const service = { kind: 'Service', metadata: { name: 'cache-headless' }, spec: {} };
+    // Without a slash or an extension, the operand is a topology's name.
+    const name = operand === 'dist' ? operand : 'cache';
+    const service = { kind: 'Service', metadata: { name: `${name}-headless`, labels: labels(name) }, spec: {} };
     const answers = { 'get --ignore-not-found': { out: json(service) }, 'get ': { out: json({ items: [] }) } };
     const { stdout } = await new FakeKubectl(answers, APP).run('status', operand);
     expect(stdout).toContain('kubectl apply -f dist/\n');
@@ -36,13 +39,25 @@ describe('in a cdk8s app', () => {
 
   test.each([
     ['cdk8s-redis-sentinel prune cache', 'npx cdk8s-redis-sentinel prune cache'],
-    ['Raise the size, and run cdkrs resize cache', 'Raise the size, and run npx cdkrs resize cache'],
+    ['Raise the size, and run cdkrs resize cache', 'Raise the size, and run npx cdk8s-redis-sentinel resize cache'],
   ])('status prints the fix "%s" with npx if it was started that way', (fix, printed) => {
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('npm_lifecycle_event', 'npx');
     vi.stubEnv('npm_lifecycle_script', 'cdkrs');
     expect(findingLines({ kind: 'warning', message: '', fix })).toContain(`  to fix: ${printed}`);
   });
+
+  test.each(['diff dist/ --cluster', 'resize dist/ --dry-run'])(
+    '%s refuses a folder with two environments',
+    async (command) => {
+      const files = {
+        'dist/staging/shop.k8s.yaml': manifestOf(''),
+        'dist/prod/shop.k8s.yaml': manifestOf('memory: 4Gi'),
+      };
+      const { stderr } = await new FakeKubectl({}, files).run(...command.split(' '));
+      expect(stderr).toContain('holds the same topology several times');
+    },
+  );
 
   test('diff advises applying dist/', async () => {
     const files = { ...APP, 'before.yaml': manifestOf('persistence: none') };

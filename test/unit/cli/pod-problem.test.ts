@@ -69,7 +69,8 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
   ],
 ])('gives the problem and fix, if any, for %s', (_, item, ready, message, fix) => {
   const problem = podProblem(item, ready);
+  const recreates = message?.includes('ImagePullBackOff') ? 'pods' : undefined;
   expect(problem && describePodProblem('cache-0', problem)).toEqual(
-    message && { message, fix: expect.stringMatching(fix ?? '') },
+    message && { message, fix: expect.stringMatching(fix ?? ''), recreates },
   );
 });

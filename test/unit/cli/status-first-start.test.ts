@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isServerSet, matches, type Pod, type Workload } from '../../../src/cli/shared/kubernetes.js';
+import { type Advice, describePodProblem, podChange } from '../../../src/cli/shared/pod-problem.js';
 import { objectFindings } from '../../../src/cli/status/objects.js';
 import { withRollout } from '../../../src/cli/status/update-findings.js';
+import { CONDITION_LIST } from '../../../src/contract/condition-definitions.js';
 import { objectsOf } from './diff/topologies.js';
 
 const [EARLY, LATE] = ['2027-01-01T10:00:00Z', '2027-01-01T11:00:00Z'];
@@ -32,14 +34,15 @@ function commandsFor(...args: Parameters<typeof adviceFor>): string[] {
     .slice(2);
 }
 
-function adviceFor(states: readonly State[], fix = 'Lower `memory`.', condition?: string): string {
+function adviceFor(states: readonly State[], advice: Advice = podChange('Lower `memory`.'), topology = ''): string {
   const pods = states.flatMap((state, i) => {
     const metadata = { name: `cache-${i}`, deletionTimestamp: state === 'terminating' ? LATE : undefined };
     const pod = { metadata, spec: { containers: [{ name: 'redis' }] }, status: STATES[state] };
     return state === 'missing' ? [] : [pod as Pod];
   });
-  const objects = { inventory: [], unreadable: {}, found: objectsOf(''), pods };
-  const [finding] = withRollout('cache', [{ kind: 'error', message: '', fix, condition }], objects);
+  const objects = { inventory: [], unreadable: {}, found: objectsOf(topology), pods };
+  const [finding] = withRollout('cache', [{ kind: 'error', message: '', ...advice }], objects);
+  expect(finding).not.toHaveProperty('recreates');
   return finding?.fix ?? '';
 }
 
@@ -72,12 +75,44 @@ describe('the advice to change a topology', () => {
     expect(adviceFor(['ready', 'ready', 'unscheduled'])).not.toContain('fail');
   });
 
-  test('is not added to a condition of a running server', () => {
-    expect(commandsFor(['ready', 'ready', 'unscheduled'], 'Raise `persistence.size`.', 'VolumeFull')).toEqual([]);
+  test.each<[string, State[], string?]>([
+    [
+      'profile: cache\nservers: 2\nsentinels: { separate: { count: 3 } }',
+      ['unscheduled', 'ready'],
+      'in a rolling update',
+    ],
+    ['profile: cache\nservers: 2\nsentinels: { separate: { count: 3 } }', ['ready', 'unscheduled'], 'if it stops'],
+    ['persistence: none', ['unscheduled', 'unscheduled', 'ready'], 'in a rolling update'],
+    ['profile: cache', ['unscheduled', 'ready', 'ready']],
+    ['', ['unscheduled', 'unscheduled', 'ready']],
+  ])('names the loss of the only copy: %j with the pods %j', (topology, states, when) => {
+    expect(/All data is lost (in a rolling update|if it stops)/.exec(adviceFor(states, undefined, topology))?.[1]).toBe(
+      when,
+    );
   });
 
-  test('is not added to a fix that needs no change', () => {
-    expect(commandsFor(['unscheduled', 'unscheduled', 'unscheduled'], 'Uncordon a node.')).toEqual([]);
+  test("deletes only the topology's own unbound volumes, and only for a wrong StorageClass", () => {
+    const states: State[] = ['unscheduled', 'unscheduled', 'unscheduled'];
+    const advice = describePodProblem('cache-0', {
+      kind: 'without-node',
+      why: 'unbound immediate PersistentVolumeClaims',
+    });
+    expect(advice.fix).toContain('kubectl describe pvc data-cache-0 ');
+    expect(commandsFor(states, advice).filter((command) => command.includes('pvc'))).toEqual([
+      expect.stringMatching(
+        /^kubectl get pvc -l app.kubernetes.io\/name=redis-sentinel,app.kubernetes.io\/instance=cache .*"Pending"/,
+      ),
+    ]);
+    expect(adviceFor(states, podChange(advice.fix))).not.toContain('delete pvc');
+  });
+
+  test('is added only to the conditions that keep a pod from starting', () => {
+    const recreating = CONDITION_LIST.filter(([, { recreates }]) => recreates);
+    expect(recreating.map(([type]) => type).sort()).toEqual(['LauncherUnreachable', 'VolumeNotWritable']);
+  });
+
+  test('is not added to a fix that only names a key', () => {
+    expect(commandsFor(['unscheduled', 'unscheduled', 'unscheduled'], { fix: 'Check `memory`.' })).toEqual([]);
   });
 });
 

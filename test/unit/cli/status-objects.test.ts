@@ -13,8 +13,16 @@ import { describePodProblem } from '../../../src/cli/shared/pod-problem.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation, ObservedPod } from '../../../src/cli/status/observation.js';
+import { deploymentFindings } from '../../../src/cli/status/routing-findings.js';
 import { SUMMARY_ANNOTATION } from '../../../src/constructs/topology/summary.js';
-import { POD_NAME_LABEL } from '../../../src/contract/names.js';
+import {
+  INSTANCE,
+  type Labels,
+  labels as labelsOf,
+  MANAGED_BY,
+  POD_NAME_LABEL,
+  selector,
+} from '../../../src/contract/names.js';
 import { type Deviation, observed } from './support/observed.js';
 
 const { objects: MANIFEST } = topologyManifest({
@@ -24,7 +32,7 @@ const { objects: MANIFEST } = topologyManifest({
     name: 'cache',
     access: { master: true, read: true },
     backup: { schedule: '0 3 * * *', to: 's3:bucket/redis', continuous: true },
-    metrics: { monitor: true, rules: true, dashboard: true },
+    metrics: { monitor: { kind: 'ServiceMonitor' }, rules: true, dashboard: true },
   },
 });
 const idOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
@@ -57,13 +65,14 @@ function podsOf({ kind, metadata, spec }: Workload, isReady: boolean): Pod[] {
 /** Judges a cluster that has the manifest's objects after `change`, and the pods that its controllers would create. */
 async function findings(
   change: Change,
-  more: { deviation?: Deviation; forbidden?: string; isReady?: boolean } & Partial<Observation> = {},
+  more: { deviation?: Deviation; forbidden?: string; unknown?: string; isReady?: boolean } & Partial<Observation> = {},
 ) {
-  const { deviation, forbidden, isReady = true, ...observation } = more;
+  const { deviation, forbidden, unknown, isReady = true, ...observation } = more;
   const objects = [...MANIFEST, ...SECRETS].flatMap((object) => change(object) ?? []);
   const run = async (words: string[]) => {
     const wanted = words.map((word) => word.replace(/(\.[^/]*)?\//, ' '));
     if (wanted.some((id) => id.startsWith(`${forbidden} `))) throw new Error('Error from server (Forbidden)');
+    if (wanted.some((id) => id.startsWith(`${unknown} `))) throw new Error("the server doesn't have a resource type");
     return JSON.stringify({ items: objects.filter((object) => wanted.includes(idOf(object))) });
   };
   const pods = (objects as Workload[]).flatMap((object) => podsOf(object, isReady));
@@ -84,6 +93,57 @@ const LASTING = [...MANIFEST, ...SECRETS].map(idOf).filter((id) => !/^(Job |Conf
 
 test.each(LASTING)('a deleted %s is the only finding', async (id) => {
   expect(await texts(without(id))).toEqual([`${id} is missing.`]);
+});
+
+describe('an object with other labels', () => {
+  const relabelled = (id: string | undefined, change: (labels: Labels) => Labels) => (object: KubeObject) =>
+    id === undefined || idOf(object) === id
+      ? { ...object, metadata: { ...object.metadata, labels: change(object.metadata.labels ?? {}) } }
+      : object;
+
+  test.each<[string, string, (labels: Labels) => Labels]>([
+    ['NetworkPolicy cache-servers', 'kubectl apply', () => ({})],
+    ['ConfigMap cache-client', 'another topology', () => labelsOf('other')],
+    ['ServiceAccount cache-servers', 'Helm', (labels) => ({ ...labels, 'app.kubernetes.io/name': 'shop' })],
+    ['Service cache-master', 'a release of the same name', () => ({ [INSTANCE]: 'cache' })],
+    ['Deployment cache-archive', 'an application', () => ({ app: 'archive' })],
+  ])('is reported if it is the %s, taken over by %s', async (id, _, change) => {
+    expect(await findings(relabelled(id, change))).toMatchObject([
+      { kind: 'error', message: `Another application has taken over ${id}, which the topology needs.` },
+    ]);
+  });
+
+  test('is not reported if a deployment tool has set its own labels', async () => {
+    const change = (labels: Labels) => ({ ...labels, [INSTANCE]: 'application', [MANAGED_BY]: 'Helm' });
+    expect(await findings(relabelled(undefined, change))).toEqual([]);
+  });
+});
+
+test.each([
+  ['NetworkPolicy cache-servers', 'podSelector'],
+  ['NetworkPolicy cache-proxy', 'podSelector'],
+  ['PodDisruptionBudget cache-servers', 'selector'],
+])("the %s is reported if an apply has merged an application's selector into it", async (id, field) => {
+  const matchLabels = { ...selector('cache'), app: 'shop' };
+  expect(await findings(patched(id, { [field]: { matchLabels } }))).toMatchObject([
+    { message: expect.stringContaining(`taken over ${id},`), fix: expect.stringContaining('delete these objects') },
+  ]);
+});
+
+test('an object whose kind is unknown gets the advice to install its CRD', async () => {
+  expect(await findings(unchanged, { unknown: 'ServiceMonitor' })).toMatchObject([
+    {
+      fix: expect.stringMatching(
+        /^Install the operator that has the CRDs for ServiceMonitor \(monitoring.coreos.com\)\. Apply/,
+      ),
+    },
+  ]);
+});
+
+test('a Deployment without pods gets a command that selects no other object', () => {
+  const found = MANIFEST.filter((object) => idOf(object) === 'Deployment cache-proxy');
+  const [finding] = deploymentFindings({ inventory: [], unreadable: {}, found, pods: [] });
+  expect(finding?.fix).toBe('kubectl describe deployment cache-proxy');
 });
 
 test.each(['StatefulSet cache', 'Deployment cache-proxy', 'Deployment cache-archive'])(
@@ -185,8 +245,8 @@ test('Sentinels that return a dead address are reported once', async () => {
 });
 
 test('a kind that the user may not read is a warning, and the other kinds are still checked', async () => {
-  expect(await findings(without('ServiceAccount cache'), { forbidden: 'Secret' })).toMatchObject([
-    { kind: 'error', message: 'ServiceAccount cache is missing.' },
+  expect(await findings(without('ServiceAccount cache-servers'), { forbidden: 'Secret' })).toMatchObject([
+    { kind: 'error', message: 'ServiceAccount cache-servers is missing.' },
     { kind: 'warning', message: expect.stringContaining('permission to read them: Secret') },
   ]);
 });
@@ -206,6 +266,7 @@ describe('a pod that cannot be scheduled', () => {
     expect(describePodProblem('cache-0', { kind: 'without-node', why: `${why}. ${PREEMPTION}` })).toEqual({
       message: `cannot be scheduled: ${why}`,
       fix: expect.stringContaining(fix),
+      recreates: fix === 'StorageClass' ? 'pods-and-volumes' : 'pods',
     });
   });
 });

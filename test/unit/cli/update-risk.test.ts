@@ -35,7 +35,7 @@ test.each([
     operand: 'cache',
     before: [...found, ...pods],
     after,
-    isLive: true,
+    existing: [],
   });
   expect(verdict?.outcome).toBe(isRisky ? 'outage' : 'rolling');
   const sets = found.filter(({ kind }) => kind === 'StatefulSet');

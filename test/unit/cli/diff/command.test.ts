@@ -122,7 +122,7 @@ describe('diff', () => {
     expect(answer).toMatchObject({ status, stderr: expect.stringMatching(message) });
   });
 
-  test('with --cluster reads the live objects in the namespace of the file, but no Secrets', async () => {
+  test("with --cluster reads the live objects in the namespace of the file, but not the user's Secret", async () => {
     const text = 'memory: 1Gi\nnamespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
     const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
@@ -133,7 +133,9 @@ describe('diff', () => {
     });
     expect(standIn.calls.map(({ words }) => words.join(' '))).toEqual([
       '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
+      'get -f - --ignore-not-found -o json',
     ]);
+    expect(standIn.calls[1]?.stdin).not.toContain('"kind":"Secret"');
     writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(1);
   });

@@ -33,7 +33,7 @@ test.each([false, true])('a new library version is shown, and replaces no pod (l
   const { version } = JSON.parse(read('package.json'));
   const after = objectsOf('verification: true');
   const before = JSON.parse(JSON.stringify(after).replaceAll(`"${version}"`, '"0.0.1"'));
-  expect(compare({ topology: 'cache', operand: '-', before, after, isLive })).toMatchObject({
+  expect(compare({ topology: 'cache', operand: '-', before, after, existing: isLive ? [] : undefined })).toMatchObject({
     verdict: { outcome: 'in-place' },
     findings: [{ message: `The library changes from 0.0.1 to ${version}` }],
   });

@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest';
+import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
+import { labels } from '../../../../src/contract/names.js';
+import { FakeKubectl } from '../support/fake-kubectl.js';
+import { objectsOf } from './topologies.js';
+
+const listOf = (items: readonly KubeObject[]) => JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+const objectOf = (kind: string, name: string, fields: object = {}, labels = {}): KubeObject => ({
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, labels },
+  ...fields,
+});
+
+/**
+ * Runs `diff --cluster` for the text of a topology file.
+ * @param running the text of the deployed topology, if any
+ * @param existing the other objects that have the names in the manifests
+ */
+function diff(text: string, running: string | undefined, existing: readonly KubeObject[], err = '') {
+  const answers = {
+    'get -f': { out: listOf(existing), err, code: err ? 1 : 0 },
+    'get ': { out: listOf(running === undefined ? [] : objectsOf(running)) },
+  };
+  return new FakeKubectl(answers, { 'cache.yaml': text }).run('diff', 'cache.yaml', '--cluster');
+}
+
+describe('an object that an apply would overwrite', () => {
+  const TEXT = 'access: { master: true }\nauth: { generated: {} }';
+
+  test.each([
+    ['a new topology', undefined, objectOf('StatefulSet', 'cache')],
+    ['an unchanged topology', TEXT, objectOf('NetworkPolicy', 'cache-servers')],
+    ['a new feature', 'auth: { generated: {} }', objectOf('Service', 'cache-master', {}, labels('other'))],
+  ])('is a danger for %s', async (_, running, object) => {
+    const { status, stdout } = await diff(TEXT, running, [object]);
+    expect(stdout).toMatch(new RegExp(`danger +An apply overwrites the ${object.kind} ${object.metadata.name},`));
+    expect(status).toBe(3);
+  });
+
+  test("is no danger if it is the topology's, or a Secret that the user has created", async () => {
+    const result = await diff(TEXT, TEXT, [...objectsOf(TEXT), objectOf('Secret', 'cache-auth')]);
+    expect(result).toMatchObject({ status: 0, stdout: 'cache: no change\n' });
+  });
+
+  test('is still reported if another kind is forbidden, with a warning', async () => {
+    const { stdout } = await diff(
+      TEXT,
+      TEXT,
+      [objectOf('Service', 'cache-master')],
+      'roles "cache-auth" is forbidden\n',
+    );
+    expect(stdout).toMatch(/overwrites the Service.*Not all objects were checked for name collisions: roles/s);
+  });
+});
+
+test.each([
+  ['Deployment', { 'app.kubernetes.io/instance': 'cache' }],
+  ['StatefulSet', { 'app.kubernetes.io/component': 'server', 'app.kubernetes.io/managed-by': 'Helm' }],
+])("an application's %s with the labels %j is not part of a topology", async (kind, labels) => {
+  const containers = [{ name: 'main', resources: { requests: { cpu: '1' } } }];
+  const application = objectOf(kind, 'shop', { spec: { template: { spec: { containers } } } }, labels);
+  const files = { 'shop.json': listOf([application, ...objectsOf('')]) };
+  const { stdout } = await new FakeKubectl({ 'get ': { out: listOf(objectsOf('')) } }, files).run(
+    'diff',
+    'shop.json',
+    '--cluster',
+  );
+  expect(stdout).toBe('cache: no change\n');
+});
+
+describe('new ACL users with a generated Secret', () => {
+  const BEFORE = 'auth: { generated: {} }\nverification: true';
+  const AFTER = 'auth: { generated: {}, users: [{ name: shop }], defaultUser: used }\nverification: true';
+  const withKeys = (...keys: string[]) => {
+    const data = Object.fromEntries(keys.map((key) => [key, 'cHJpdmF0ZQ==']));
+    return diff(AFTER, BEFORE, [objectOf('Secret', 'cache-auth', { data })]);
+  };
+
+  test('are no danger if the Secret has their keys', async () => {
+    expect(await withKeys('password', 'shop', 'verification')).toMatchObject({ status: 1 });
+  });
+
+  test('get a command only for each absent key, which cannot overwrite a password', async () => {
+    const { status, stdout } = await withKeys('password', 'shop');
+    expect(status).toBe(3);
+    expect(stdout.match(/kubectl patch.*/g)).toEqual([
+      expect.stringContaining('[{"op":"test","path":"/data/verification","value":null},'),
+    ]);
+    expect(stdout).not.toContain('cHJpdmF0ZQ');
+  });
+});
