@@ -45,7 +45,7 @@ export function pagesOf(
   return new Map([
     ['README.md', filled(read('README.md'), 'faults', evidenceSentence(outcomes))],
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
-    [INDEX, filled(read(INDEX), 'faults', overview(outcomes))],
+    [INDEX, filled(filled(read(INDEX), 'faults', overview(outcomes)), 'ordinary', ordinaryTable(outcomes))],
     [BENCHMARKS, filled(read(BENCHMARKS), 'cluster', tableOf(figures))],
     ...profiles.map(([profile, own]) => [`${FOLDER}/${profile}.md`, pageOf(profile, own)] as const),
   ]);
@@ -62,6 +62,30 @@ function evidenceSentence(outcomes: readonly Outcome[]): string {
     `In [${outcomes.length} fault trials](${INDEX}) on Kubernetes, **${count(outcomes, 'lostConfirmed')} of the ${count(outcomes, 'confirmed')} writes that a replica had confirmed were lost**.`,
     `Of all acknowledged writes, ${new Intl.ListFormat('en').format(losses)}.`,
   ].join(' ');
+}
+
+/** The faults that every topology meets sooner or later: their names in the records, and their titles. */
+const ORDINARY_FAULTS = {
+  'pod of the master deleted': "The master's pod is deleted",
+  'rolling restart': 'A rolling restart',
+  'node of the master drained': "The master's node is drained",
+  'master killed': 'The master crashes',
+  'master hangs': 'The master hangs',
+  'node of the master crashes': "The master's node crashes",
+};
+
+/** Returns a table with the range of write outages for each ordinary fault and profile. */
+function ordinaryTable(outcomes: readonly Outcome[]): string {
+  const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
+  const rangeOf = (runs: readonly Outcome[]) => {
+    const seconds = runs.map(({ writeOutage }) => writeOutage / 1000).sort((a, b) => a - b);
+    return [...new Set([seconds.at(0)?.toFixed(1), seconds.at(-1)?.toFixed(1)])].join(' to ');
+  };
+  const rows = Object.entries(ORDINARY_FAULTS).map(([name, title]) => [
+    title,
+    ...profiles.map(([, runs]) => rangeOf(runs.filter(({ fault }) => fault === name))),
+  ]);
+  return markdownTable(['fault', ...profiles.map(([profile]) => `\`${profile}\``)], rows).join('\n');
 }
 
 const HEAD = [

@@ -242,7 +242,7 @@ describe('the report', () => {
 
 describe('the report pages', () => {
   const marked = (part: string) => `<!-- ${part}:begin -->\n<!-- ${part}:end -->\n`;
-  const read = () => marked('faults') + marked('cluster') + marked('clients');
+  const read = () => marked('faults') + marked('ordinary') + marked('cluster') + marked('clients');
   const pages = pagesOf(
     {
       outcomes: [
