@@ -15,6 +15,7 @@ function layoutOf(status = ''): string[] {
     .trim()
     .replaceAll(/(cache|demo)(-\d)?/g, 'NAME')
     .replaceAll(/(?<= )(-|[\d.]+(%| [KM]iB| B| s)?)(?=\s|$)/g, 'VALUE')
+    .replaceAll(/\(\d+%\)/g, '(SHARE)')
     .replaceAll(/ +/g, ' ')
     .split('\n')
     .sort();

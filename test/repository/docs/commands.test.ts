@@ -73,6 +73,16 @@ it('destructive commands select only the objects of one topology', () => {
   expect(selecting.filter((call) => !ours.test(call))).toEqual([]);
 });
 
+it('commands that show logs select only the pods of one topology', () => {
+  const calls = PAGES.flatMap((page) => read(page).match(/kubectl logs[^`\n]* -l [^`\n]*/g) ?? []);
+  expect(calls.length).toBeGreaterThan(3);
+  expect(calls.filter((call) => !call.includes('cdk8s-redis-sentinel/topology='))).toEqual([]);
+});
+
+it('no page passes the short name to npx, which would download another package', () => {
+  expect(PAGES.filter((page) => /npx (-\S+ )*cdkrs/.test(read(page)))).toEqual([]);
+});
+
 it('the pages contain CLI commands to check', () => {
   expect(CALLS.length).toBeGreaterThan(10);
 });

@@ -1,8 +1,11 @@
 // @module-tag slow
 // Runs the shell blocks of the how-to pages that need no cluster. The others are in test/e2e/cluster/examples.
 import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { Include, Testing } from 'cdk8s';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { objectsBelow } from '../../../src/cli/shared/manifest-input.js';
 import { Shell } from '../../support/shell.js';
 import { contents, folderWith } from '../../unit/cli/command.js';
 import { example, WITH_TOPOLOGY_FILE } from './support/examples.js';
@@ -18,6 +21,17 @@ it('getting started creates a topology file and its manifests, for a cluster wit
   await shell.must(offline);
   expect(shell.read('dist/demo/demo.k8s.yaml')).toContain('kind: StatefulSet');
   expect(shell.read('dist/demo/demo.k8s.yaml')).not.toContain('requiredDuringScheduling');
+});
+
+it("the FAQ's file for other languages has every object, and cdk8s can include it", async () => {
+  const shell = project();
+  await shell.must(`${example('docs/faq.md', 'synth --stdout')}cdkrs synth`);
+  const chart = Testing.chart();
+  new Include(chart, 'Redis', { url: join(shell.folder, 'redis.k8s.yaml') });
+  const included = chart.toJson();
+  const written = objectsBelow(join(shell.folder, 'dist'));
+  expect(included).toHaveLength(written.length);
+  expect(included).toEqual(expect.arrayContaining(written));
 });
 
 it('client prints the settings for an application', long, async () => {

@@ -19,6 +19,7 @@ const GUIDES = [
   'sizing',
   'durable',
   'gitops',
+  'verification',
 ];
 
 const topologies = GUIDES.flatMap((guide) =>
