@@ -102,6 +102,7 @@ async function expectOnlyGit({ shell, values }: SyncedRepository): Promise<void>
   await shell.must(example('docs/gitops.md', 'prune production', values));
   expect(await extra()).toEqual([]);
   expect(await shell.must(example('docs/gitops.md', 'kubectl diff', { ...values, ...WITH_TOPOLOGY_FILE }))).toBe('');
+  expect(await shell.must('cdkrs diff dist/production --cluster')).toContain('production: no change');
   await shell.must('cdkrs verify production');
 }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
+import { Shell } from './support/documented.js';
 import { execute, HELM, hasHelm, resultsFolder, root } from './support/environment.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 
@@ -27,6 +28,10 @@ it.skipIf(!hasHelm)(
       expect(await helm('test', 'production', '--timeout', '2m')).toMatch(/Phase:\s+Succeeded/);
       const label = 'app.kubernetes.io/instance=production,app.kubernetes.io/component=verification';
       expect(await production.kubectl.run(['logs', '--tail=-1', '-l', label])).toMatch(/"verdict":\s*"healthy"/);
+      // Helm's own labels must not make the objects look like those of another application.
+      const shell = new Shell(namespace);
+      await shell.until('cdkrs status production', /^production: healthy/);
+      expect(await shell.must(`cdkrs diff '${root}/charts/production.yaml' --cluster`)).toContain('no change');
       const before = (await production.pods()).map(({ metadata }) => metadata.uid);
       await helm('upgrade', 'production', chart, '--wait', '--timeout', '2m');
       expect((await production.pods()).map(({ metadata }) => metadata.uid)).toEqual(before);
