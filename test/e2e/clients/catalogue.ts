@@ -3,9 +3,21 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../../repository/docs/support/pages.js';
-import type { Counting } from './counting.js';
+import { CACHE, type Counting, foldersIn, type Route } from './counting.js';
 import { inBullMq } from './programs/bullmq.js';
+import { DOTNET_CLIENTS, inDotnet, stackExchangeVersion } from './programs/dotnet.js';
 import { GoRedis } from './programs/go.js';
+import {
+  hasJava,
+  inJedis,
+  inLettuce,
+  inRedisson,
+  inSpring,
+  JEDIS,
+  LETTUCE,
+  REDISSON,
+  SPRING_BOOTS,
+} from './programs/java.js';
 import { inNode, inPlainNodeRedis } from './programs/node.js';
 import { inPhp, inPlainPhp, predisVersion } from './programs/php.js';
 import { PATIENT, plainOf } from './programs/plain.js';
@@ -16,9 +28,6 @@ import { inRuby, rubyVersion } from './programs/ruby.js';
 const execute = promisify(execFile);
 
 export const BULLMQ = '5.81.6';
-
-/** The folder in which other versions of the clients are installed and cached. */
-export const CACHE = join(root, 'node_modules', '.cache', 'clients');
 
 /** The name of the topology and of its fixture. */
 export const TOPOLOGY = 'clients';
@@ -56,9 +65,6 @@ const go = (version: string) => async () =>
 
 const yes = () => true;
 const no = () => false;
-
-/** Returns the folders with other client versions, such as `PYTHON_CLIENTS=/opt/redis-py-8:/opt/redis-py-6`. */
-const others = (variable: string) => (process.env[variable] ?? '').split(':').filter((path) => path !== '');
 
 const versionOf = (module: string) =>
   JSON.parse(readFileSync(join(root, 'node_modules', module, 'package.json'), 'utf8')).version as string;
@@ -106,6 +112,35 @@ function predis(path?: string): DocumentedClient[] {
   ];
 }
 
+/** Returns both routes of a client for which the guide recommends the sidecar. */
+function bothRoutes(name: string, program: (route: Route) => Promise<Counting> | undefined): DocumentedClient[] {
+  const throughSidecar = async () => {
+    const counting = await program('sidecar');
+    return counting && proxied(counting, TOPOLOGY);
+  };
+  return [
+    { name: `${name}, by a proxy in its pod`, counting: throughSidecar },
+    { name: `${name}, by the Sentinels`, counting: async () => program('sentinels') },
+  ];
+}
+
+/** Returns the Java and .NET clients. */
+export function javaAndDotnet(): DocumentedClient[] {
+  const java = (name: string, program: (route: Route) => Promise<Counting>) =>
+    bothRoutes(name, (route) => (hasJava ? program(route) : undefined));
+  const dotnet = (folder: string) =>
+    bothRoutes(`StackExchange.Redis ${stackExchangeVersion(folder)}`, (route) => inDotnet(folder, route));
+  return [
+    ...SPRING_BOOTS.flatMap((version) => java(`Spring Boot ${version}`, (route) => inSpring(version, route))),
+    ...java(`Lettuce ${LETTUCE}`, inLettuce),
+    ...java(`Jedis ${JEDIS}`, inJedis),
+    ...java(`Redisson ${REDISSON}`, inRedisson),
+    ...(DOTNET_CLIENTS.length > 0
+      ? DOTNET_CLIENTS.flatMap(dotnet)
+      : bothRoutes('StackExchange.Redis', () => undefined)),
+  ];
+}
+
 /** Returns the clients to test. */
 export async function catalogue(): Promise<readonly DocumentedClient[]> {
   return [
@@ -128,13 +163,25 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     { name: 'go-redis 9.17.3', isShort: true, counting: go('v9.17.3') },
     { name: 'go-redis 9.24.1', counting: go('v9.24.1') },
     ...(await redisPy()),
-    ...(await Promise.all(others('PYTHON_CLIENTS').map(redisPy))).flat(),
+    ...(await Promise.all(foldersIn('PYTHON_CLIENTS').map(redisPy))).flat(),
     ...(await celery()),
-    ...(await Promise.all(others('PYTHON_CLIENTS').map(celery))).flat(),
+    ...(await Promise.all(foldersIn('PYTHON_CLIENTS').map(celery))).flat(),
     ...(await redisRb()),
-    ...(await Promise.all(others('RUBY_CLIENTS').map(redisRb))).flat(),
-    ...[undefined, ...others('PHP_CLIENTS')].flatMap(predis),
+    ...(await Promise.all(foldersIn('RUBY_CLIENTS').map(redisRb))).flat(),
+    ...[undefined, ...foldersIn('PHP_CLIENTS')].flatMap(predis),
+    ...javaAndDotnet(),
     { name: 'plain, by the Service', counting: async () => plainOf(`${TOPOLOGY}-master`) },
     { name: 'plain, by a proxy in its pod', counting: async () => proxied(PATIENT, TOPOLOGY) },
   ];
+}
+
+/** Builds the clients' programs, and prints the name of each client that is not available. */
+export async function availableOf(clients: readonly DocumentedClient[]): Promise<Map<string, Counting>> {
+  const countings = new Map<string, Counting>();
+  for (const { name, counting } of clients) {
+    const found = await counting();
+    if (found) countings.set(name, found);
+    else console.log(`skipped: ${name} is not available`);
+  }
+  return countings;
 }

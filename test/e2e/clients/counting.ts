@@ -1,4 +1,5 @@
-import { BLOCKS, read } from '../../repository/docs/support/pages.js';
+import { join } from 'node:path';
+import { blocksOf, read, root } from '../../repository/docs/support/pages.js';
 
 /**
  * A program that wraps a snippet of docs/clients.md. It prints `loaded` once its packages are loaded, and waits for a
@@ -32,11 +33,26 @@ export interface ClientInput {
 /** The delay between two writes, in milliseconds. */
 export const PAUSE_MS = 50;
 
-/** Returns the first matching code block of docs/clients.md. */
-export function snippetOf(language: string, isIt: (text: string) => boolean): string {
-  const block = BLOCKS.find((one) => one.page === 'docs/clients.md' && one.language === language && isIt(one.text));
-  if (!block) throw new Error(`docs/clients.md has no such snippet in ${language}`);
+/** The folder in which other versions of the clients are installed and cached. */
+export const CACHE = join(root, 'node_modules', '.cache', 'clients');
+
+/** Returns the folders with other client versions, such as `PYTHON_CLIENTS=/opt/redis-py-8:/opt/redis-py-6`. */
+export const foldersIn = (variable: string) => (process.env[variable] ?? '').split(':').filter((path) => path !== '');
+
+/** Returns the first matching code block of a page. */
+export function snippetOf(language: string, isIt: (text: string) => boolean, page = 'docs/clients.md'): string {
+  const block = blocksOf(page).find((one) => one.language === language && isIt(one.text));
+  if (!block) throw new Error(`${page} has no such snippet in ${language}`);
   return block.text;
+}
+
+/** How a client finds the master. */
+export type Route = 'sidecar' | 'sentinels';
+
+/** Returns a snippet of a client for which the guide recommends the sidecar. Its Sentinel route is in the record. */
+export function snippetVia(route: Route, language: string, part: string): string {
+  const page = route === 'sidecar' ? 'docs/clients.md' : 'bench/records/clients.md';
+  return snippetOf(language, (text) => text.includes(part), page);
 }
 
 /** Returns a client's TLS options for servers and for Sentinels, from the table in docs/clients.md. */

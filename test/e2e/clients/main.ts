@@ -10,6 +10,9 @@
 //   --seconds N     Start no fault after this time, for example on a shared cluster.
 //   --keep          Save the results in the record, from which `npm run docs` generates the table.
 //   --load          Add a background load of about 2,000 writes per second.
+//
+// The Java clients need a JDK and Maven. StackExchange.Redis needs the .NET SDK 10, and DOTNET_CLIENTS must name a folder
+// with its assemblies, such as the output of `dotnet publish`.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,8 +22,7 @@ import { testedCommit } from '../../support/commit.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import { synthesized } from '../cluster/support/synth.js';
-import { catalogue, TOPOLOGY } from './catalogue.js';
-import type { Counting } from './counting.js';
+import { availableOf, catalogue, TOPOLOGY } from './catalogue.js';
 import { FAULTS } from './faults.js';
 import { type ClientOutcome, clientTable } from './record.js';
 import { networkOf, tryFault } from './suite.js';
@@ -42,13 +44,7 @@ export async function main(args: readonly string[]): Promise<number> {
     },
   });
   const isChosen = (name: string, words: string) => words.split(',').some((word) => new RegExp(word).test(name));
-  const countings = new Map<string, Counting>();
-  for (const { name, counting } of await catalogue()) {
-    if (!isChosen(name, values.clients)) continue;
-    const found = await counting();
-    if (found) countings.set(name, found);
-    else console.log(`skipped: ${name} is not to be had here`);
-  }
+  const countings = await availableOf((await catalogue()).filter(({ name }) => isChosen(name, values.clients)));
   if (values.keep && values.times !== '1') throw new Error('--keep is for one trial of each fault');
   const began = performance.now();
   const deployment = await Deployment.create(await synthesized(`${TOPOLOGY}.yaml`), 'clients');

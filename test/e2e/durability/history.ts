@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { CACHE } from '../clients/catalogue.js';
+import { CACHE } from '../clients/counting.js';
 
 const execute = promisify(execFile);
 const CHECKER = join(CACHE, 'porcupine-checker');

@@ -1,8 +1,8 @@
 // The clients of docs/clients.md, configured exactly as on that page. Each program prints `ready`, and then executes one
 // request for each line of its input. A request is a JSON array. The reply is `= JSON`, or `! MESSAGE` after an error.
 import { join } from 'node:path';
-import { BULLMQ, CACHE, installed } from '../clients/catalogue.js';
-import { type Counting, snippetOf } from '../clients/counting.js';
+import { BULLMQ, installed } from '../clients/catalogue.js';
+import { CACHE, type Counting, snippetOf } from '../clients/counting.js';
 import { GoRedis } from '../clients/programs/go.js';
 import { inNode } from '../clients/programs/node.js';
 import { CELERY, inPython, PYTHON } from '../clients/programs/python.js';

@@ -39,7 +39,23 @@ it.each(BLOCKS.filter(({ language }) => language === 'js').map((block) => [block
 );
 
 it('every code block has a known language', () => {
-  const known = ['yaml', 'json', 'toml', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
+  const known = [
+    'yaml',
+    'json',
+    'toml',
+    'ts',
+    'js',
+    'sh',
+    'text',
+    'mermaid',
+    'go',
+    'python',
+    'java',
+    'properties',
+    'csharp',
+    'ruby',
+    'php',
+  ];
   expect(BLOCKS.filter(({ language }) => !known.includes(language)).map(({ place }) => place)).toEqual([]);
 });
 
