@@ -108,7 +108,7 @@ const RELEASE = [
   ...shards('long-integration', 2, (shard) => ({
     about: 'All tests with real servers',
     minutes: 30,
-    needs: [...LOCAL, 'machine-packages', 'system-valkey'],
+    needs: [...LOCAL, 'machine-packages', 'system-valkey', 'java', 'python'],
     env: { LONG: 'yes' },
     steps: [asRoot(vitest('--project=integration', '--project=isolated', shard))],
   })),
@@ -159,7 +159,7 @@ const RELEASE = [
   ...shards('long-cluster', 5, (shard) => ({
     about: 'All cluster tests',
     minutes: 45,
-    needs: [...LOCAL, ...ON_CLUSTER],
+    needs: [...LOCAL, ...ON_CLUSTER, 'java'],
     onCluster: true,
     env: { CLUSTER_LONG: 'yes' },
     steps: [vitest('--mode=cluster', shard)],

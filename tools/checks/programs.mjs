@@ -60,6 +60,9 @@ const INSTALLERS = {
   },
   'quick-packages': () => run('sh', 'tools/prerequisites.sh', 'quick'),
   'all-packages': () => run('sh', 'tools/prerequisites.sh', 'all'),
+  java: () => run('sh', 'tools/prerequisites.sh', 'java'),
+  // Django 6 needs a newer Python than Debian 12 has.
+  python: (env) => link(env, 'python=3.13.16', 'python3.13'),
   'machine-packages': () => run('sh', 'tools/prerequisites.sh', 'machines'),
 };
 

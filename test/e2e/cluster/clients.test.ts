@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { catalogue, TOPOLOGY } from '../clients/catalogue.js';
+import { availableOf, catalogue, javaAndDotnet, TOPOLOGY } from '../clients/catalogue.js';
 import type { Counting } from '../clients/counting.js';
-import { FAULTS } from '../clients/faults.js';
+import { type ClientFault, FAULTS } from '../clients/faults.js';
+import { hasJava } from '../clients/programs/java.js';
 import { clientTable } from '../clients/record.js';
 import { networkOf, tryFault } from '../clients/suite.js';
 import { Deployment } from './support/deployment.js';
@@ -25,17 +26,13 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
   'the client snippets of docs/clients.md (CLUSTER_NETWORK)',
   { sequential: true },
   () => {
-    const countings = new Map<string, Counting>();
+    let countings: ReadonlyMap<string, Counting>;
     let deployment: Deployment;
     let network: readonly string[];
 
     beforeAll(async () => {
       // Compile the Go client before measuring anything.
-      for (const { name, counting } of short) {
-        const found = await counting();
-        if (found) countings.set(name, found);
-        else console.log(`skipped: ${name} is not to be had here`);
-      }
+      countings = await availableOf(short);
       deployment = await Deployment.create(await synthesized(`${TOPOLOGY}.yaml`), 'clients');
       await deployment.apply();
       await deployment.ready(120);
@@ -66,5 +63,20 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
         }),
       );
     }
+
+    // Through the Sentinels, Spring Boot does not recover from this fault at all.
+    it.skipIf(!canControlNodes || !hasJava)(
+      "Java and .NET clients recover in time: master's node silent (FAULTS, a JDK and Maven)",
+      () =>
+        withDiagnostics([deployment], async () => {
+          const recommended = await availableOf(javaAndDotnet().filter(({ name }) => !name.endsWith('Sentinels')));
+          const fault = FAULTS.find(({ name }) => name === "master's node silent") as ClientFault;
+          const props = { deployment, agents: new NodeAgents(), countings: recommended, processes: 1, within: network };
+          const outcomes = await tryFault(fault, props);
+          console.log(clientTable(outcomes));
+          const limit = within(deployment.manifest.downAfter + 3000);
+          expect(outcomes.filter(({ running, lost }) => lost > 0 || Math.max(...running) > limit)).toEqual([]);
+        }),
+    );
   },
 );

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { inJava, JEDIS, LETTUCE } from '../../e2e/clients/programs/java.js';
 import { PYTHON } from '../../e2e/clients/programs/python.js';
 
 export type Command = readonly [string, ...string[]];
@@ -12,7 +13,7 @@ export interface WaitProgram {
   readonly install: Command;
   readonly files?: Readonly<Record<string, string>>;
   /** Returns the command that runs the snippet. It may write source files into the folder. */
-  command(snippet: string, folder: string): Command;
+  command(snippet: string, folder: string): Command | Promise<Command>;
 }
 
 export const run = ([program, ...args]: Command, cwd: string, env: Readonly<Record<string, string>> = {}) =>
@@ -34,6 +35,13 @@ function php(install: string, connect: string): WaitProgram {
   return {
     install: ['php', '-r', install],
     command: (snippet) => ['php', '-r', `${install} ${connect} $key = 'k'; $value = 'v'; echo (${snippet})[1];`],
+  };
+}
+
+function java(program: (snippet: string) => Promise<{ command: Command }>): WaitProgram {
+  return {
+    install: ['sh', '-c', 'command -v javac && command -v mvn'],
+    command: async (snippet) => (await program(snippet)).command,
   };
 }
 
@@ -68,6 +76,10 @@ export const WAIT_PROGRAMS: Readonly<Record<string, WaitProgram>> = {
       `import os, redis; cache = redis.Redis(port=int(os.environ["PORT"])); key, value = "k", "v"; print(${snippet}[1])`,
     ],
   },
+  Jedis: java((snippet) =>
+    inJava('jedis', JEDIS, ['JedisWait'], snippet.replace(/}$/, 'System.out.println(replicas.get()); }')),
+  ),
+  Lettuce: java((snippet) => inJava('lettuce', LETTUCE, ['LettuceWait'], snippet)),
   'redis-rb': {
     install: ['ruby', '-rredis', '-e', ''],
     command: (snippet) => [

@@ -7,7 +7,7 @@ import { read } from '../../repository/docs/support/pages.js';
 import { PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
 import { type Command, run, WAIT_PROGRAMS } from './wait-programs.js';
 
-/** The Go client is downloaded and compiled first. */
+/** The Go and Java clients are downloaded and compiled first. */
 const TIMEOUT_MS = 600_000;
 
 const section = read('docs/clients.md').split('## Confirm a write with WAIT\n')[1]?.split('\n## ')[0] ?? '';
@@ -50,8 +50,8 @@ async function repliesOf(command: Command, folder: string): Promise<string[]> {
   }
 }
 
-it('has a program for each WAIT snippet of docs/clients.md, except those for Java', () => {
-  expect([...SNIPPETS.keys()].filter((name) => !(name in WAIT_PROGRAMS))).toEqual(['Jedis', 'Lettuce']);
+it('has a program for each WAIT snippet of docs/clients.md', () => {
+  expect([...SNIPPETS.keys()].filter((name) => !(name in WAIT_PROGRAMS))).toEqual([]);
 });
 
 it('WAIT on another connection of a pool confirms a write that the replica does not have', async () => {
@@ -70,6 +70,6 @@ it.for(Object.entries(WAIT_PROGRAMS))(
     const folder = mkdtempSync(join(tmpdir(), 'wait-'));
     for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
     await run(install, folder).catch(() => skip(`${name} is not available`));
-    expect(await repliesOf(command(SNIPPETS.get(name) ?? '', folder), folder)).toEqual(['1', '0']);
+    expect(await repliesOf(await command(SNIPPETS.get(name) ?? '', folder), folder)).toEqual(['1', '0']);
   },
 );

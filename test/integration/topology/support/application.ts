@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Writable } from 'node:stream';
 import { expect, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../../src/redis/connection.js';
@@ -12,6 +13,9 @@ import { own } from '../../../support/own-processes.js';
 /** The Secret of a topology with the ACL user `counter`. */
 export const SECRET: Readonly<Record<string, string>> = { password: 'a', counter: 'b', verification: 'c' };
 
+/** The time that a JVM may need to start on a busy machine. */
+export const SLOW_START_MS = 120_000;
+
 /** A client process that keeps incrementing a counter with a documented snippet. */
 export class Application {
   /** The acknowledged counter values. */
@@ -19,17 +23,19 @@ export class Application {
   /** The process's error output. */
   readonly failed: string[] = [];
 
+  private constructor(private readonly input: Writable) {}
+
   /** Starts the client against a rehearsal, optionally as an ACL user. */
   static of({ endpoints }: Rehearsal, counting: Counting, user?: string): Application {
     const password = (user === undefined ? endpoints.password : SECRET[user]) ?? '';
-    const sentinels = endpoints.sentinels.map((pod) => `${endpoints.addressOf(pod)}:${endpoints.sentinelPort}`);
+    const port = endpoints.frontPort ?? endpoints.sentinelPort;
+    const sentinels = endpoints.sentinels.map((pod) => `${endpoints.addressOf(pod)}:${port}`);
     const authorities = endpoints.tls && String(endpoints.tls.ca);
     return Application.start({ sentinels, masterName: endpoints.masterName, password, user, authorities }, counting);
   }
 
   /** Starts the client, and kills it when the test finishes. */
   static start(told: ClientInput, counting: Counting): Application {
-    const application = new Application();
     mkdirSync(join(root, 'build'), { recursive: true });
     // The folder is inside the repository so that Node.js finds the client libraries.
     const folder = mkdtempSync(join(root, 'build', 'client-'));
@@ -43,7 +49,8 @@ export class Application {
     const child = own(
       spawn(program, words, { cwd: folder, env: { ...process.env, ...environment, ...counting.environment } }),
     );
-    child.stdin.write('\n');
+    const application = new Application(child.stdin);
+    application.sendLine();
     child.stderr.on('data', (chunk) => application.failed.push(String(chunk)));
     createInterface(child.stdout).on('line', (line) => {
       if (line === 'loaded') return;
@@ -56,6 +63,16 @@ export class Application {
       rmSync(folder, { recursive: true, force: true });
     });
     return application;
+  }
+
+  sendLine(): void {
+    this.input.write('\n');
+  }
+
+  /** Waits until the program has printed a match, and returns the pattern's groups. */
+  async printed(pattern: RegExp): Promise<string[]> {
+    await expect.poll(() => this.failed.join('\n'), { timeout: SLOW_START_MS }).toMatch(pattern);
+    return pattern.exec(this.failed.join('\n'))?.slice(1) ?? [];
   }
 
   /** Sends a signal to the master, and expects the client's later writes to be on the new master. */
