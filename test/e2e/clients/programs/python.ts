@@ -42,12 +42,14 @@ sys.stdin.readline()
 import client
 `;
 
+export const redisPySnippet = () => snippetOf('python', (text) => text.includes('from redis.sentinel import Sentinel'));
+
 /**
  * Returns the redis-py snippet as a program.
  * @param path the folder of another version. @default - Debian's
  */
 export function inPython(hasTls: boolean, path?: string, loop = COUNTING): Counting {
-  const snippet = snippetOf('python', (text) => text.includes('from redis.sentinel import Sentinel'));
+  const snippet = redisPySnippet();
   const [words] = tlsWords('redis-py');
   const text = hasTls
     ? `path = __import__("os").environ["REDIS_CA_FILE"]\n${snippet

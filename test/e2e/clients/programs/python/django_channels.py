@@ -1,0 +1,48 @@
+"""Counts the messages that a WebSocket consumer receives from its group. Like a browser, it reconnects after an error."""
+import asyncio
+import itertools
+import sys
+
+import django
+from asgiref.testing import ApplicationCommunicator
+from channels.generic.websocket import AsyncWebsocketConsumer
+from channels.layers import get_channel_layer
+
+# Longer than the 5 s for which Channels blocks, and than redis-py's default timeout.
+IDLE_SECONDS = 7
+
+
+class News(AsyncWebsocketConsumer):
+    groups = ["news"]
+
+    async def news(self, event):
+        await self.send(event["text"])
+
+
+async def connect():
+    socket = ApplicationCommunicator(News.as_asgi(), {"type": "websocket", "path": "/"})
+    await socket.send_input({"type": "websocket.connect"})
+    await socket.receive_output(timeout=10)
+    return socket
+
+
+async def count(pause):
+    socket = await connect()
+    await asyncio.sleep(IDLE_SECONDS)
+    print("idle consumer:", "failed" if socket.future.done() else "connected", flush=True)
+    for n in itertools.count(1):
+        try:
+            if socket.future.done():
+                print("the consumer has exited", flush=True)
+                socket = await connect()
+            await get_channel_layer().group_send("news", {"type": "news", "text": str(n)})
+            while (await socket.receive_output(timeout=10))["text"] != str(n):
+                pass
+            print("ok", n, flush=True)
+        except Exception as error:
+            print("failed", n, repr(error), flush=True)
+        await asyncio.sleep(pause)
+
+
+django.setup()
+asyncio.run(count(int(sys.argv[1]) / 1000))
