@@ -72,6 +72,8 @@ it.skipIf(!hasHaproxy)(
     };
 
     await expectWriteOn(master);
+    // This blocks for longer than the recipe's `requestTimeout`.
+    expect(await cache.blpop(['jobs'], 4)).toBeNull();
     await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
     await expectWriteOn(await rehearsal.masterOtherThan(master));
     const second = await rehearsal.healthy();
