@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import type { Deployment } from '../cluster/support/deployment.js';
 import { nodeFault } from '../cluster/support/environment.js';
 import { nodeOf } from '../cluster/support/faults.js';
@@ -54,6 +55,30 @@ const server = (signal: 'KILL' | 'STOP' | 'CONT') => (scene: Scene) => {
   return scene.agents.signal(scene.victim, container, program, signal);
 };
 
+const nft = (...commands: string[]) =>
+  execFileSync('nsenter', [`--net=${process.env.CLUSTER_NETWORK}`, 'nft', commands.join('\n')]);
+
+/**
+ * Crashes the master's node so that clients receive nothing more from it. The clients run outside the pod network, where
+ * `nodeFault` still lets the killed server's FIN packets reach them. A node that loses power sends none.
+ */
+export const NODE_LOST: ClientFault = {
+  name: "master's node lost",
+  isOfNode: true,
+  inject: ({ victim }) => {
+    nft(
+      'add table ip lost-node',
+      'add chain ip lost-node input { type filter hook input priority -200; }',
+      `add rule ip lost-node input ip saddr ${victim.status.podIP} drop`,
+    );
+    return nodeFault('crash', nodeOf(victim));
+  },
+  undo: ({ victim }) => {
+    nft('add table ip lost-node', 'delete table ip lost-node');
+    return nodeFault('start', nodeOf(victim));
+  },
+};
+
 /** The faults that clients are tested with. */
 export const FAULTS: readonly ClientFault[] = [
   { name: 'server killed', bound: () => 1000, inject: server('KILL') },
@@ -106,4 +131,5 @@ export const FAULTS: readonly ClientFault[] = [
     inject: ({ victim }) => nodeFault('isolate', nodeOf(victim)),
     undo: ({ victim }) => nodeFault('heal', nodeOf(victim)),
   },
+  NODE_LOST,
 ];

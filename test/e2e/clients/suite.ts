@@ -87,8 +87,10 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
     await sleep(LATE_MS);
     for (const { isLate, process } of all) if (isLate) process.begin();
     await injected;
+    // A rolling restart can outlast the timeout, and its last switchover must still be observed.
+    const deadline = Math.max(since + TIMEOUT_MS, performance.now() + MIN_WATCHED_MS);
     const isBack = () => all.every(({ process }) => process.isBack(performance.now() - RECENTLY_MS));
-    while (performance.now() < since + MIN_WATCHED_MS || (!isBack() && performance.now() < since + TIMEOUT_MS)) {
+    while (performance.now() < since + MIN_WATCHED_MS || (!isBack() && performance.now() < deadline)) {
       await sleep(100);
     }
     for (const { client, isLate, process } of all) {

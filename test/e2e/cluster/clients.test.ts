@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { availableOf, catalogue, javaAndDotnet, TOPOLOGY } from '../clients/catalogue.js';
 import type { Counting } from '../clients/counting.js';
-import { type ClientFault, FAULTS } from '../clients/faults.js';
+import { FAULTS, NODE_LOST } from '../clients/faults.js';
 import { hasJava } from '../clients/programs/java.js';
 import { clientTable } from '../clients/record.js';
 import { networkOf, tryFault } from '../clients/suite.js';
@@ -66,13 +66,12 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
 
     // Through the Sentinels, Spring Boot does not recover from this fault at all.
     it.skipIf(!canControlNodes || !hasJava)(
-      "Java and .NET clients recover in time: master's node silent (FAULTS, a JDK and Maven)",
+      "Java and .NET clients recover in time: master's node lost (FAULTS, a JDK and Maven)",
       () =>
         withDiagnostics([deployment], async () => {
           const recommended = await availableOf(javaAndDotnet().filter(({ name }) => !name.endsWith('Sentinels')));
-          const fault = FAULTS.find(({ name }) => name === "master's node silent") as ClientFault;
           const props = { deployment, agents: new NodeAgents(), countings: recommended, processes: 1, within: network };
-          const outcomes = await tryFault(fault, props);
+          const outcomes = await tryFault(NODE_LOST, props);
           console.log(clientTable(outcomes));
           const limit = within(deployment.manifest.downAfter + 3000);
           expect(outcomes.filter(({ running, lost }) => lost > 0 || Math.max(...running) > limit)).toEqual([]);
