@@ -90,11 +90,8 @@ it('a forced promotion prefers a newer server that has missed the election of th
   const { rehearsal } = west;
   const behind = ['cache-1', 'cache-2'];
   await Promise.all(behind.map((pod) => rehearsal.crashPod(pod)));
-  // A restarted server's estimated offset omits up to a second of Sentinel messages, about 400 bytes. A smaller lead
-  // than that is not detectable.
-  const value = 'x'.repeat(4000);
-  await east.onMaster('SET', 'second', value);
-  await expect.poll(() => rehearsal.view.redis('cache-0', 'GET', 'second'), SOON).toBe(value);
+  await east.onMaster('SET', 'second', 'value');
+  await expect.poll(() => rehearsal.view.redis('cache-0', 'GET', 'second'), SOON).toBe('value');
   await Promise.all([east.crash(), west.crash()]);
   rehearsal.start(behind);
   expect(await headOf(rehearsal)).toBeOneOf(behind);
@@ -102,5 +99,5 @@ it('a forced promotion prefers a newer server that has missed the election of th
   west.startBridge();
   await expect.poll(() => keyCounts(rehearsal), SOON).toEqual([2, 1, 1]);
   await west.send({ command: 'force-promote' });
-  expect(await west.onMaster('GET', 'second')).toBe(value);
+  expect(await west.onMaster('GET', 'second')).toBe('value');
 });
