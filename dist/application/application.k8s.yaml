@@ -478,9 +478,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-356c9c83
+      ConfigMap/application-agent-6d90e5f2
       ConfigMap/application-agent-f4252323
-      ConfigMap/application-agent-cf64ec96
+      ConfigMap/application-agent-909546d7
       ConfigMap/application-config-1d16edc0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
@@ -856,11 +856,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-356c9c83
+                  name: application-agent-6d90e5f2
               - configMap:
                   name: application-agent-f4252323
               - configMap:
-                  name: application-agent-cf64ec96
+                  name: application-agent-909546d7
         - name: auth
           secret:
             defaultMode: 288

@@ -497,13 +497,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-356c9c83
+      ConfigMap/development-agent-6d90e5f2
       ConfigMap/development-agent-f4252323
-      ConfigMap/development-agent-cf64ec96
+      ConfigMap/development-agent-909546d7
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-2d674fce
       ConfigMap/development-verify-cfc29315
-      Job.batch/development-verify-5cc4d906
+      Job.batch/development-verify-7b6e7773
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -880,11 +880,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-356c9c83
+                  name: development-agent-6d90e5f2
               - configMap:
                   name: development-agent-f4252323
               - configMap:
-                  name: development-agent-cf64ec96
+                  name: development-agent-909546d7
         - name: auth
           secret:
             defaultMode: 288
@@ -1126,7 +1126,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-5cc4d906
+  name: development-verify-7b6e7773
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1139,7 +1139,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-97687ab4
+        cdk8s-redis-sentinel/verifies: development-8219eade
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

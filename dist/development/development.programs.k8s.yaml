@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-356c9c83
+  name: development-agent-6d90e5f2
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 12fe0aeb, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 02903544, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2171,7 +2171,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-cf64ec96
+  name: development-agent-909546d7
 data:
   agent.cjs.part3: |
     async function ks(t){return Nu(String(await qa(t,"INFO")))}var oY=64*1024;var lY=2**20;var Xv=100,Ik=6e4;async function Qv(t){let e=await ks(t);await Ea(()=>qa(t,"BGSAVE"),{delayMs:Xv,timeoutMs:Ik});let n=await ks(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await ks(
@@ -2283,18 +2283,18 @@ data:
     waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:b}=m??{},A=c.tasks.passwordRotations.map(E=>E.status.text).join("; ")||"no passwor\
     d",v={...kw(c,r),unmet:u};return{version:Bi,conditions:Sn(v),isTestingSentinel:l,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
     driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:N})=>({ordinal:E,lagMs:Math.round(N)})),isSwitchingOver:f.
-    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:bs(f),why:{...Object.fromEntries(
-    y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&
-    {certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),
-    sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Jk={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function kw(t,e){
-    let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,u=o.workload?.refusal??(n.isGatewayDown?Jk:void 0),{minReplicas:l}=n.
-    plan;return{master:i?.role==="master"?{replicasInSync:eI(n,i),minReplicas:l,refusal:u}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?Zk(n,r):void 0,
-    workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.
-    ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.
-    fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:
-    void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Zk(t,{lag:e,throttle:n}){return{lagging:e.replicas.filter(
-    ({isLagging:r})=>r),limitMs:us(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Vy(t,e),failoverObstacle:Jc(t,e)}}function eI({plan:t},{replicas:e}){return e.
-    filter(({online:n,lagMs:r})=>n&&r<=us(t)).length}function _w(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var tI=200,nI=Zn+100;function Nw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>oI(d,n.incarnation(),r),i=({request:d})=>dI(d,n.switchover()),a=()=>({
+    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0||f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:bs(
+    f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.
+    status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.
+    fromEntries(p.servers),sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Jk={reason:"GatewayDown",message:"the gateway, through which clients connect, \
+    is down."};function kw(t,e){let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,u=o.workload?.refusal??(n.isGatewayDown?
+    Jk:void 0),{minReplicas:l}=n.plan;return{master:i?.role==="master"?{replicasInSync:eI(n,i),minReplicas:l,refusal:u}:void 0,isFenced:r.saved.fenced,replication:i?.
+    role==="master"?Zk(n,r):void 0,workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-
+    c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.
+    bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?
+    o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function Zk(t,{lag:e,throttle:n}){return{
+    lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:us(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Vy(t,e),failoverObstacle:Jc(t,e)}}function eI({plan:t},{
+    replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=us(t)).length}function _w(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var tI=200,nI=Zn+100;function Nw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>oI(d,n.incarnation(),r),i=({request:d})=>dI(d,n.switchover()),a=()=>({
     status:200,body:py(n.status()),contentType:"application/json"});return om({port:t,host:Dt(e),certificate:s,signedPost:{[Ht]:o,[yg]:i},get:{[Ht]:o,"/livez":()=>Ko(
     n.livez()),"/startedz":()=>Ko(n.startedz()),"/readyz":d=>rI(d,n),"/metrics":()=>n.refresh(tI).then(()=>im(n.metrics())),"/status":({query:d})=>d.has("refresh")?
     n.refresh(nI).then(a):a()}})}function rI({query:t},e){let n=Fl.find(r=>r===t.get("of"));return n?Ko(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Fl.

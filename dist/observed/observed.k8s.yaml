@@ -555,14 +555,14 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-356c9c83
+      ConfigMap/observed-agent-6d90e5f2
       ConfigMap/observed-agent-f4252323
-      ConfigMap/observed-agent-cf64ec96
+      ConfigMap/observed-agent-909546d7
       ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-892dc8e5
       ConfigMap/observed-verify-2d674fce
       ConfigMap/observed-verify-cfc29315
-      Job.batch/observed-verify-102cf780
+      Job.batch/observed-verify-8ab14ae9
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -986,11 +986,11 @@ spec:
               - configMap:
                   name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-356c9c83
+                  name: observed-agent-6d90e5f2
               - configMap:
                   name: observed-agent-f4252323
               - configMap:
-                  name: observed-agent-cf64ec96
+                  name: observed-agent-909546d7
         - name: auth
           secret:
             defaultMode: 288
@@ -4721,7 +4721,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-102cf780
+  name: observed-verify-8ab14ae9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4734,7 +4734,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-90b692c9 observed-proxy-dbf36a38
+        cdk8s-redis-sentinel/verifies: observed-088a4d1a observed-proxy-dbf36a38
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -547,13 +547,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-356c9c83
+      ConfigMap/secure-agent-6d90e5f2
       ConfigMap/secure-agent-f4252323
-      ConfigMap/secure-agent-cf64ec96
+      ConfigMap/secure-agent-909546d7
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-2d674fce
       ConfigMap/secure-verify-cfc29315
-      Job.batch/secure-verify-4e34b26e
+      Job.batch/secure-verify-5c7bc932
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1015,11 +1015,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-356c9c83
+                  name: secure-agent-6d90e5f2
               - configMap:
                   name: secure-agent-f4252323
               - configMap:
-                  name: secure-agent-cf64ec96
+                  name: secure-agent-909546d7
         - name: auth
           secret:
             defaultMode: 288
@@ -1303,7 +1303,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-4e34b26e
+  name: secure-verify-5c7bc932
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1316,7 +1316,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-ba319e48
+        cdk8s-redis-sentinel/verifies: secure-ccb929bd
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

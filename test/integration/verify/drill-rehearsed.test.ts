@@ -77,6 +77,25 @@ test('a drill does not count the server of a pod that is being deleted as recove
   expect(figures).toMatchObject({ lost: 0, healthyMs: null });
 });
 
+test.each([
+  ['default', Profile.DEFAULT],
+  ['durable', Profile.DURABLE],
+])('a drill in the %s profile waits for a server that outlives its preStop hook', async (_, profile) => {
+  const { rehearsal, master } = await rehearsed({ profile }, Drill.observe());
+  const verification = verdict(rehearsal);
+  await awaitLog(rehearsal, 'now make the master fail');
+  const server = rehearsal.container(master, 'redis');
+  await server.execute(server.plan.preStop ?? [], 20_000);
+  // The hook has withdrawn its request, and the server remains a healthy replica until the kubelet's signal arrives.
+  const delayMs = 3000;
+  await sleep(delayMs);
+  // Only the container restarts, as after a failed liveness probe, so the same agent must report the new server.
+  rehearsal.killServer(master);
+  const { code, output, figures } = await verification;
+  expect(code, output).toBe(0);
+  expect(figures?.healthyMs).toBeGreaterThan(delayMs);
+});
+
 test("an observed deletion of the master's pod ends only after that pod is back", async () => {
   const { rehearsal, master } = await rehearsed({}, Drill.observe());
   const verification = verdict(rehearsal);

@@ -106,7 +106,8 @@ export function createEndpoints(
         fenced: memory.saved.fenced,
         replicaLags: memory.lag.replicas.map(({ ordinal, lagMs }) => ({ ordinal, lagMs: Math.round(lagMs) })),
         isSwitchingOver: memory.switchover.current !== undefined,
-        isStopping: observed.stopRequestedAt !== undefined,
+        // The preStop hook withdraws its request before the server gets SIGTERM.
+        isStopping: observed.stopRequestedAt !== undefined || memory.switchover.stopping !== undefined,
         switchovers: memory.switchover.results,
         electedWith: agent.electedWith,
         isCandidate: awaitsElection(memory),
