@@ -67,7 +67,9 @@ network: { from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }`;
   expect(log).toMatch(/"verdict":\s*"healthy"/);
 
   await startRedis(topology.kubectl, 'client', 'production-auth');
-  const node = { 'redis.example.com': (await topology.pod('production-0')).status.hostIP ?? '' };
+  // If the nodes share one network namespace, they also share a kube-proxy, which opens only the first node's ports.
+  const firstNode = '{.items[0].status.addresses[?(@.type=="InternalIP")].address}';
+  const node = { 'redis.example.com': (await shell.must(`kubectl get nodes -o jsonpath='${firstNode}'`)).trim() };
   const outside = (script: string) =>
     shell.must(inPod('client', `cd /tmp; printf %s "$REDIS_PASSWORD" >password\n${script}`));
   const master = 'redis.example.com\n30001\n';
