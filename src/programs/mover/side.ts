@@ -1,9 +1,9 @@
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { isRelaySource } from '../../contract/relay.js';
-import { RedisClient } from '../../redis/client.js';
+import { queryInfo, RedisClient } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
 import type { Address, Endpoint } from '../../redis/endpoint.js';
-import { type ListedReplica, replicasIn } from '../../redis/info.js';
+import { type Info, type ListedReplica, replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { findMaster, sentinelPeers } from '../../redis/sentinel.js';
 
@@ -28,6 +28,8 @@ const REPLY_TIMEOUT_MS = 2000;
  */
 const MIN_SENTINEL_ATTEMPTS = 3;
 const MAX_REPLICA_LAG_MS = 2000;
+/** The fields of `INFO` with the previous replication ID, and the offset at which its stream ended. */
+const FAILOVER_FIELDS = ['master_replid2', 'second_repl_offset'];
 
 /** One side of a migration: a master and its replicas. */
 export class SideConnection {
@@ -91,6 +93,18 @@ export class SideConnection {
       if (this.hasSentinels) throw new Error(`The ${this.options.name} has no replica that is in sync.`);
       return master.endpoint;
     });
+  }
+
+  /**
+   * Returns the `INFO` of one of this side's servers, with the master's record of the last failover.
+   *
+   * A replica records only the offset that it had reached at the failover, although it has received the rest of the old
+   * stream since then. A partial resync from that rest must therefore name the current replication ID.
+   */
+  async infoOf(server: Endpoint): Promise<Info> {
+    const [info, ofMaster] = await Promise.all([queryInfo(server), this.onMaster((one) => one.info('replication'))]);
+    if (info.get('master_replid') !== ofMaster.get('master_replid')) return info;
+    return new Map([...info, ...[...ofMaster].filter(([field]) => FAILOVER_FIELDS.includes(field))]);
   }
 
   /** Connects to the master and to all replicas that it lists. The caller must close the connections. */

@@ -85,6 +85,51 @@ test('a topology migrates out across a failover and back', {
   expect(lostConfirmed).toBe(0);
 });
 
+test('a migration out resumes from a replica that was behind the copy at a failover', {
+  tags: 'long',
+  timeout: 180_000,
+}, async () => {
+  const [target, { rehearsal, master: first }] = await Promise.all([
+    server(),
+    healthyRehearsal({ profile: Profile.STRICT }),
+  ]);
+  const lagging = rehearsal.servers.find((pod) => pod !== first) as string;
+  rehearsal.freeze(lagging);
+  await rehearsal.view.redis(first, 'CLIENT', 'KILL', 'TYPE', 'replica');
+  await expect.poll(() => rehearsal.view.redis(first, 'SET', 'before', 'value'), SOON).toBe('OK');
+  const stopped = await new RunningMover(rehearsal, target, 'to').until('following');
+  stopped.mover.stop();
+  await rehearsal.crashPod(first);
+  rehearsal.thaw(lagging);
+  const master = await rehearsal.masterOtherThan(first);
+  await expect.poll(() => rehearsal.view.redis(master, 'SET', 'after', 'value'), SOON).toBe('OK');
+  await new RunningMover(rehearsal, target, 'to').until('following');
+  await expect.poll(() => target.ask('MGET', 'before', 'after'), SOON).toEqual(['value', 'value']);
+});
+
+test('a migration resumes from a replica that was behind the copy at a failover of the source', {
+  tags: 'long',
+  timeout: 180_000,
+}, async () => {
+  const [source, rehearsal] = await Promise.all([server(), receivingTopology()]);
+  const [promoted, lagging] = [await withReplica(source), await withReplica(source)];
+  await source.ask('SET', 'first', 'value');
+  await expect.poll(() => lagging.ask('GET', 'first'), SOON).toBe('value');
+  await lagging.ask('REPLICAOF', '127.0.0.1', '1');
+  await source.ask('SET', 'before', 'value');
+  await expect.poll(() => source.ask('INFO', 'replication'), SOON).toContain('connected_slaves:1');
+  await expect.poll(() => promoted.ask('GET', 'before'), SOON).toBe('value');
+  const stopped = await new RunningMover(rehearsal, source).until('following');
+  stopped.mover.stop();
+  await promoted.ask('REPLICAOF', 'NO', 'ONE');
+  await lagging.ask('REPLICAOF', '127.0.0.1', `${promoted.port}`);
+  await promoted.ask('SET', 'after', 'value');
+  await expect.poll(() => lagging.ask('GET', 'after'), SOON).toBe('value');
+  await new RunningMover(rehearsal, promoted).until('following');
+  await expect.poll(() => differences(promoted.endpoint, podOf(rehearsal).endpoint), SOON).toEqual([]);
+  expect(await lagging.ask('INFO', 'stats')).toMatch(/sync_full:0\s+sync_partial_ok:1\s/);
+});
+
 test('the copy survives a crash of the head and a failover of the source', {
   tags: 'long',
   timeout: 180_000,

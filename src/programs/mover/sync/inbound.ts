@@ -83,7 +83,7 @@ export class Inbound {
       (await roles.writer.onMaster((master) => master.ask('PSYNC').then(() => false, isCommandUnavailable)));
     // A managed service lists replicas that cannot be reached.
     const source = await (isByKey ? roles.writer.masterEndpoint() : roles.writer.source());
-    const info = await queryInfo(source);
+    const info = await roles.writer.infoOf(source);
     const head = this.head.topology.head();
     assertNotCluster(roles.writerName, info);
     await assertCapacity(roles, info, head);
@@ -235,7 +235,7 @@ async function openSource(
   { task, source, info, isProtected, onCopying }: Attempt,
   from?: ReplicationPosition,
 ): Promise<SourceLink> {
-  const link = task.own(await SourceLink.open(source, { from }));
+  const link = task.own(await SourceLink.open(source, { from: from && { ...positionIn(info), offset: from.offset } }));
   // The source may have restarted since the mover checked, on another connection, that it has all of the topology's
   // writes.
   if (isProtected && link.position.replicationId !== info.get('master_replid'))

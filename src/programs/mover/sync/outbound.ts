@@ -57,7 +57,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if ((await readMarker(client)) !== marker) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
 
   const source = await roles.writer.source();
-  const info = await queryInfo(source);
+  const info = await roles.writer.infoOf(source);
   let evictions = await evictionCount(client);
   let link: SourceLink;
   let checkpoint: Checkpoint;
@@ -66,7 +66,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
     const lost = async () => new Error(describeLostStream(await countKeys(roles), plan.checkpoint, info));
     if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw await lost();
-    link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));
+    link = task.own(await SourceLink.open(source, { from: { ...positionIn(info), offset: checkpoint.clean.offset } }));
     if (link.isFullSync) throw await lost();
   } else {
     await assertCapacity(roles, info, master);
