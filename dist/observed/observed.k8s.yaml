@@ -559,10 +559,10 @@ metadata:
       ConfigMap/observed-agent-f4252323
       ConfigMap/observed-agent-909546d7
       ConfigMap/observed-config-878df8aa
-      ConfigMap/observed-proxy-892dc8e5
+      ConfigMap/observed-proxy-b7effeb5
       ConfigMap/observed-verify-2d674fce
       ConfigMap/observed-verify-cfc29315
-      Job.batch/observed-verify-8ab14ae9
+      Job.batch/observed-verify-f312e276
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1059,7 +1059,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-proxy-892dc8e5
+  name: observed-proxy-b7effeb5
 data:
   drain.sh: |
     #!/bin/sh
@@ -1256,20 +1256,20 @@ data:
       default_backend read
 
     backend master
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
       server observed-0 "${SERVER_0}:6379" init-addr none
       server observed-1 "${SERVER_1}:6379" init-addr none
       server observed-2 "${SERVER_2}:6379" init-addr none
 
     backend read
       balance leastconn
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
       server observed-0 "${SERVER_0}:6379" init-addr none
       server observed-1 "${SERVER_1}:6379" init-addr none
       server observed-2 "${SERVER_2}:6379" init-addr none
 
     backend reported
-      default-server disabled on-marked-down shutdown-sessions tcp-ut 3000ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
+      default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
       server observed-0 "${SERVER_0}:6379" init-addr none
       server observed-1 "${SERVER_1}:6379" init-addr none
       server observed-2 "${SERVER_2}:6379" init-addr none
@@ -1444,7 +1444,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: observed-proxy-892dc8e5
+            name: observed-proxy-b7effeb5
           name: config
 ---
 apiVersion: policy/v1
@@ -4721,7 +4721,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-8ab14ae9
+  name: observed-verify-f312e276
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4734,7 +4734,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-088a4d1a observed-proxy-dbf36a38
+        cdk8s-redis-sentinel/verifies: observed-088a4d1a observed-proxy-e302fbbb
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

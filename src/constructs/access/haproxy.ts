@@ -6,8 +6,6 @@ interface BackendProps {
   /** The names of the servers' Services, by ordinal. */
   readonly servers: readonly string[];
   readonly ports: ServerPorts;
-  /** The topology's `downAfter`. HAProxy closes a connection if TCP data stays unacknowledged for this long. */
-  readonly downAfterMs: number;
 }
 
 export interface ProxyConfigProps extends BackendProps {
@@ -72,9 +70,7 @@ export function proxyConfig(props: ProxyConfigProps): string {
     ...roles.map((role) =>
       frontend(role, ...binds(PROXY_PORTS[role]), `maxconn ${Math.floor(clients / roles.length)}`),
     ),
-    ...[...backends].map((name) =>
-      backend(name, props.downAfterMs, servers(name === 'read' ? ports.read : ports.master)),
-    ),
+    ...[...backends].map((name) => backend(name, servers(name === 'read' ? ports.read : ports.master))),
     statusFrontend(props),
   ]);
 }
@@ -154,7 +150,7 @@ export function sidecarConfig(props: SidecarConfigProps): string {
     resolvers('timeout resolve 20s'),
     ...(['master', 'read'] as const).flatMap((role) => [
       frontend(role, `bind ${quoted(`127.0.0.1:${variable(PORT_VARIABLES[role])}`)}`),
-      backend(role, props.downAfterMs, sidecarServers(role, props)),
+      backend(role, sidecarServers(role, props)),
     ]),
   ]);
 }
@@ -253,12 +249,12 @@ function frontend(role: ProxyRole, ...settings: readonly string[]): string[] {
 }
 
 /** Returns a backend whose servers start disabled and have no health checks, because the Lua script enables them. */
-function backend(name: string, downAfterMs: number, servers: readonly string[]): string[] {
+function backend(name: string, servers: readonly string[]): string[] {
   return [
     `backend ${name}`,
     ...(name === 'read' ? ['balance leastconn'] : []),
-    // tcp-ut closes a connection to an unresponsive node after downAfter, even if there is no new master.
-    `default-server disabled on-marked-down shutdown-sessions tcp-ut ${downAfterMs}ms resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip`,
+    // Do not add `tcp-ut`. It also closes the connections of a healthy server that has paused reading from a writer.
+    'default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip',
     ...servers.map((server) => `server ${server}`),
   ];
 }

@@ -1,4 +1,4 @@
-import { type Duration, Size } from 'cdk8s';
+import { Size } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { objectNames } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
@@ -25,8 +25,6 @@ export interface SidecarSettings {
   readonly clusterDomain: string;
   readonly servers: number;
   readonly profile?: Profile;
-  /** The time without a reply after which a server is considered down. */
-  readonly downAfter: Duration;
   readonly images: { readonly haproxy: string };
   readonly pod: PodOptions;
   readonly defaultCpuLimit?: string;
@@ -92,14 +90,13 @@ export class Sidecar {
     readonly facts: ClientFacts,
     private readonly applicationConfig?: string,
   ) {
-    const { name, servers, clusterDomain, downAfter } = settings;
+    const { name, servers, clusterDomain } = settings;
     const names = objectNames(name);
     this.configMapName = applicationConfig ?? names.sidecar;
     const config = sidecarConfig({
       servers: Array.from({ length: servers + SPARE_SERVERS }, (_, ordinal) => names.server(ordinal)),
       ports: serverPortsOf(settings),
       clusterDomain,
-      downAfterMs: downAfter.toMilliseconds(),
       tls: this.facts.tls && { hasCertificate: this.facts.tls.clients === 'required' },
     });
     this.data = { 'sidecar.cfg': config, 'follow.lua': follow };

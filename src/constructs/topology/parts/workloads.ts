@@ -108,7 +108,7 @@ function exporterOf(settings: TopologySettings, auth: AuthFacts, parts: PodProce
 }
 
 export function addProxies({ scope, settings, names, part, proxyRoles }: TopologyContext): Proxies | undefined {
-  const { access, images, resources, spread, grace, downAfter, pod, clusterDomain } = settings;
+  const { access, images, resources, spread, grace, pod, clusterDomain } = settings;
   if (proxyRoles.length === 0) return undefined;
   return new Proxies(scope, 'Proxies', {
     ...part,
@@ -117,7 +117,6 @@ export function addProxies({ scope, settings, names, part, proxyRoles }: Topolog
     clusterDomain,
     roles: proxyRoles,
     replicas: access.proxies,
-    downAfterMs: downAfter.toMilliseconds(),
     mayReceive: mayReceive(settings) || settings.backup !== undefined,
     grace,
     image: images.haproxy,
