@@ -28,12 +28,8 @@ export class ClientProcess {
     const parent = counting.parent ?? join(root, 'build');
     mkdirSync(parent, { recursive: true });
     this.folder = mkdtempSync(join(parent, 'client-'));
-    const write = (name: string, text: string) => {
-      writeFileSync(join(this.folder, name), text);
-      return join(this.folder, name);
-    };
-    const environment = { ...environmentOf(told, write), ...counting.environment };
-    for (const [name, text] of Object.entries(counting.files)) write(name, text);
+    const environment = { ...environmentOf(told, this.folder), ...counting.environment };
+    for (const [name, text] of Object.entries(counting.files)) writeFileSync(join(this.folder, name), text);
     const [program = '', ...words] = [...within, ...counting.command];
     const child = own(spawn(program, words, { cwd: this.folder, env: { ...process.env, ...environment } }));
     this.child = child;

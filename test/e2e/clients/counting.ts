@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { blocksOf, read, root } from '../../repository/docs/support/pages.js';
 
@@ -62,12 +63,15 @@ export function tlsWords(client: string): readonly [servers: string, sentinels: 
   return [row[1] as string, row[2] as string];
 }
 
-/** Returns the environment variables that the snippets read. `write` creates a file and returns its path. */
-export function environmentOf(
-  told: ClientInput,
-  write: (name: string, text: string) => string,
-): Record<string, string> {
+/** Writes the files that `bind()` would mount into a folder, and returns the variables that the snippets read. */
+export function environmentOf(told: ClientInput, folder: string): Record<string, string> {
   const { user, authorities } = told;
+  const mount = join(folder, 'production');
+  mkdirSync(mount);
+  const write = (name: string, text: string) => {
+    writeFileSync(join(mount, name), text);
+    return join(mount, name);
+  };
   return {
     REDIS_SENTINELS: told.sentinels.join(','),
     REDIS_MASTER_NAME: told.masterName,

@@ -13,6 +13,11 @@ const USER = 'counter';
 /** An ACL user for the application, with the default permissions. */
 export const WITH_USER = { auth: Auth.fromSecret(undefined, { users: [{ name: USER }] }) };
 
+/** An ACL user with only the key of a counting program, and the keys that docs/clients.md lists for Redisson. */
+export const WITH_RESTRICTED_USER = {
+  auth: Auth.fromSecret(undefined, { users: [{ name: USER, keys: ['count', 'test1', 'test2'], channels: ['count'] }] }),
+};
+
 /** A rehearsal with a sidecar proxy, for applications that are bound to it. */
 export class BoundTopology {
   private sidecarAddress = '';

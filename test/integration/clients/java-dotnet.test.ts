@@ -7,11 +7,11 @@ import { hasJava, inJedis, inLettuce, inRedisson, inSpring, SPRING_BOOTS } from 
 import { hasOpenssl } from '../../support/openssl.js';
 import type { Application } from '../topology/support/application.js';
 import { hasHaproxy } from '../topology/support/proxy.js';
-import { BoundTopology, WITH_DOWNLOAD, WITH_USER } from './failovers.js';
+import { BoundTopology, WITH_DOWNLOAD, WITH_RESTRICTED_USER } from './failovers.js';
 
 const TOPOLOGIES: [string, RedisSentinelProps][] = [
   ['the durable profile', { profile: Profile.DURABLE }],
-  ['an ACL user', WITH_USER],
+  ['an ACL user', WITH_RESTRICTED_USER],
   ['TLS', { tls: Tls.fromSecret() }],
 ];
 

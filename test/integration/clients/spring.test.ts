@@ -29,7 +29,9 @@ it.skipIf(!hasJava || !hasHaproxy).for(SPRING_BOOTS)(
     const redisConfig = { 'notify-keyspace-events': events };
     const topology = await BoundTopology.of({ ...WITH_USER, profile: Profile.DURABLE, redisConfig });
     await topology.start();
-    const [port = ''] = await topology.run(program).printed(/^port (\d+)$/m);
+    // In Spring, a variable overrides a mounted file of the same name.
+    const environment = { PASSWORD: 'the password of another service' };
+    const [port = ''] = await topology.run({ ...program, environment }).printed(/^port (\d+)$/m);
     const get = browserOf(port);
     const textOf = async (path: string, cookie?: string) => (await get(path, cookie)).text;
     const session = await get(LONG_SESSION);

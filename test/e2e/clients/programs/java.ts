@@ -12,8 +12,8 @@ export const hasJava = isInstalled('javac') && isInstalled('mvn');
 /** These options reduce the CPU time that a JVM needs to start. */
 const JVM = ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx256m', `-Dpause=${PAUSE_MS}`] as const;
 
-/** The folder in which `bind()` mounts the password of the topology `production`. */
-const MOUNTED = '/etc/redis-sentinel/production/';
+/** The folder in which `bind()` mounts a folder for each topology. */
+const MOUNTED = '/etc/redis-sentinel/';
 
 /** Downloads the dependencies of some profiles of pom.xml, and returns their class path. */
 async function librariesOf(profiles: string, version: string): Promise<string> {
@@ -61,7 +61,7 @@ export async function inSpringShop(version: string): Promise<Counting> {
   return configured(program, 'sidecar', [session, ...web]);
 }
 
-/** Adds the documented application.properties. A test's password file is in the working folder. */
+/** Adds the documented application.properties. A test's working folder takes the place of `MOUNTED`. */
 function configured(program: Counting, route: Route, more: readonly string[] = []): Counting {
   const printed = snippetVia(route, 'properties', MOUNTED).replace(MOUNTED, './');
   const quiet = ['spring.main.banner-mode=off', 'logging.level.root=warn'];

@@ -39,12 +39,8 @@ export class Application {
     mkdirSync(join(root, 'build'), { recursive: true });
     // The folder is inside the repository so that Node.js finds the client libraries.
     const folder = mkdtempSync(join(root, 'build', 'client-'));
-    const write = (name: string, text: string) => {
-      writeFileSync(join(folder, name), text);
-      return join(folder, name);
-    };
-    const environment = environmentOf(told, write);
-    for (const [name, text] of Object.entries(counting.files)) write(name, text);
+    const environment = environmentOf(told, folder);
+    for (const [name, text] of Object.entries(counting.files)) writeFileSync(join(folder, name), text);
     const [program, ...words] = counting.command;
     const child = own(
       spawn(program, words, { cwd: folder, env: { ...process.env, ...environment, ...counting.environment } }),
