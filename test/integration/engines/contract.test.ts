@@ -120,10 +120,12 @@ describe.each(PROGRAMS)('$name', (program) => {
     const before = savedState();
     const result = (change = (word: string) => word) =>
       testHello((command) => client.send(command.map(change)), 'mymaster', [peer.id]);
-    await expect.poll(result, SOON).toEqual({ isAccepted: true });
+    // Each attempt resets the age of the peer's last message, and the result is inconclusive until that age is 50 ms.
+    const likeTheAgent = { ...SOON, interval: 200 };
+    await expect.poll(result, likeTheAgent).toEqual({ isAccepted: true });
     // A Sentinel silently drops a message about an unknown master.
     const misspell = (word: string) => word.replace(',mymaster,', ',unknown,');
-    await expect.poll(() => result(misspell), SOON).toMatchObject({ isAccepted: false });
+    await expect.poll(() => result(misspell), likeTheAgent).toMatchObject({ isAccepted: false });
     expect(savedState()).toEqual(before);
   });
 
