@@ -478,9 +478,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-6d90e5f2
-      ConfigMap/application-agent-f4252323
-      ConfigMap/application-agent-909546d7
+      ConfigMap/application-agent-883a2967
+      ConfigMap/application-agent-a98154c8
+      ConfigMap/application-agent-a2e0631b
       ConfigMap/application-config-1d16edc0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
@@ -856,11 +856,11 @@ spec:
               - configMap:
                   name: application-config-1d16edc0
               - configMap:
-                  name: application-agent-6d90e5f2
+                  name: application-agent-883a2967
               - configMap:
-                  name: application-agent-f4252323
+                  name: application-agent-a98154c8
               - configMap:
-                  name: application-agent-909546d7
+                  name: application-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288

@@ -609,15 +609,15 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-6d90e5f2
-      ConfigMap/cache-agent-f4252323
-      ConfigMap/cache-agent-909546d7
+      ConfigMap/cache-agent-883a2967
+      ConfigMap/cache-agent-a98154c8
+      ConfigMap/cache-agent-a2e0631b
       ConfigMap/cache-auth-47b68310
       ConfigMap/cache-config-6585436f
       ConfigMap/cache-verify-2d674fce
       ConfigMap/cache-verify-cfc29315
       Job.batch/cache-auth-09a467c1
-      Job.batch/cache-verify-6f80be97
+      Job.batch/cache-verify-ab54e549
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -996,11 +996,11 @@ spec:
               - configMap:
                   name: cache-config-6585436f
               - configMap:
-                  name: cache-agent-6d90e5f2
+                  name: cache-agent-883a2967
               - configMap:
-                  name: cache-agent-f4252323
+                  name: cache-agent-a98154c8
               - configMap:
-                  name: cache-agent-909546d7
+                  name: cache-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1255,7 +1255,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-6f80be97
+  name: cache-verify-ab54e549
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1268,7 +1268,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-b21f569a
+        cdk8s-redis-sentinel/verifies: cache-f3752505
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -629,15 +629,15 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-6d90e5f2
-      ConfigMap/company-agent-f4252323
-      ConfigMap/company-agent-909546d7
+      ConfigMap/company-agent-883a2967
+      ConfigMap/company-agent-a98154c8
+      ConfigMap/company-agent-a2e0631b
       ConfigMap/company-auth-47b68310
       ConfigMap/company-config-1d16edc0
       ConfigMap/company-verify-2d674fce
       ConfigMap/company-verify-cfc29315
       Job.batch/company-auth-fbfd2eb8
-      Job.batch/company-verify-ee0ad555
+      Job.batch/company-verify-8c3b216d
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1043,11 +1043,11 @@ spec:
               - configMap:
                   name: company-config-1d16edc0
               - configMap:
-                  name: company-agent-6d90e5f2
+                  name: company-agent-883a2967
               - configMap:
-                  name: company-agent-f4252323
+                  name: company-agent-a98154c8
               - configMap:
-                  name: company-agent-909546d7
+                  name: company-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1320,7 +1320,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-ee0ad555
+  name: company-verify-8c3b216d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1333,7 +1333,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-a438d3f9
+        cdk8s-redis-sentinel/verifies: company-28c44652
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -497,13 +497,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-6d90e5f2
-      ConfigMap/development-agent-f4252323
-      ConfigMap/development-agent-909546d7
+      ConfigMap/development-agent-883a2967
+      ConfigMap/development-agent-a98154c8
+      ConfigMap/development-agent-a2e0631b
       ConfigMap/development-config-d37df903
       ConfigMap/development-verify-2d674fce
       ConfigMap/development-verify-cfc29315
-      Job.batch/development-verify-7b6e7773
+      Job.batch/development-verify-5fbf3412
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -880,11 +880,11 @@ spec:
               - configMap:
                   name: development-config-d37df903
               - configMap:
-                  name: development-agent-6d90e5f2
+                  name: development-agent-883a2967
               - configMap:
-                  name: development-agent-f4252323
+                  name: development-agent-a98154c8
               - configMap:
-                  name: development-agent-909546d7
+                  name: development-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1126,7 +1126,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-7b6e7773
+  name: development-verify-5fbf3412
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1139,7 +1139,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-8219eade
+        cdk8s-redis-sentinel/verifies: development-0f699b4b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -555,14 +555,14 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-6d90e5f2
-      ConfigMap/observed-agent-f4252323
-      ConfigMap/observed-agent-909546d7
+      ConfigMap/observed-agent-883a2967
+      ConfigMap/observed-agent-a98154c8
+      ConfigMap/observed-agent-a2e0631b
       ConfigMap/observed-config-878df8aa
       ConfigMap/observed-proxy-b7effeb5
       ConfigMap/observed-verify-2d674fce
       ConfigMap/observed-verify-cfc29315
-      Job.batch/observed-verify-f312e276
+      Job.batch/observed-verify-03bddbdd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -986,11 +986,11 @@ spec:
               - configMap:
                   name: observed-config-878df8aa
               - configMap:
-                  name: observed-agent-6d90e5f2
+                  name: observed-agent-883a2967
               - configMap:
-                  name: observed-agent-f4252323
+                  name: observed-agent-a98154c8
               - configMap:
-                  name: observed-agent-909546d7
+                  name: observed-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -4721,7 +4721,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-f312e276
+  name: observed-verify-03bddbdd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4734,7 +4734,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-088a4d1a observed-proxy-e302fbbb
+        cdk8s-redis-sentinel/verifies: observed-9b49dc8a observed-proxy-e302fbbb
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

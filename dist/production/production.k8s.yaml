@@ -510,13 +510,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-6d90e5f2
-      ConfigMap/production-agent-f4252323
-      ConfigMap/production-agent-909546d7
+      ConfigMap/production-agent-883a2967
+      ConfigMap/production-agent-a98154c8
+      ConfigMap/production-agent-a2e0631b
       ConfigMap/production-config-ebe9f1d9
       ConfigMap/production-verify-2d674fce
       ConfigMap/production-verify-cfc29315
-      Job.batch/production-verify-804340d9
+      Job.batch/production-verify-204dace1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -893,11 +893,11 @@ spec:
               - configMap:
                   name: production-config-ebe9f1d9
               - configMap:
-                  name: production-agent-6d90e5f2
+                  name: production-agent-883a2967
               - configMap:
-                  name: production-agent-f4252323
+                  name: production-agent-a98154c8
               - configMap:
-                  name: production-agent-909546d7
+                  name: production-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1149,7 +1149,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-804340d9
+  name: production-verify-204dace1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1162,7 +1162,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-9dc75efa
+        cdk8s-redis-sentinel/verifies: production-4909c09b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

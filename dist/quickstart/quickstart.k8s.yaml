@@ -612,15 +612,15 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-6d90e5f2
-      ConfigMap/quickstart-agent-f4252323
-      ConfigMap/quickstart-agent-909546d7
+      ConfigMap/quickstart-agent-883a2967
+      ConfigMap/quickstart-agent-a98154c8
+      ConfigMap/quickstart-agent-a2e0631b
       ConfigMap/quickstart-auth-47b68310
       ConfigMap/quickstart-config-d37df903
       ConfigMap/quickstart-verify-2d674fce
       ConfigMap/quickstart-verify-cfc29315
       Job.batch/quickstart-auth-29b60200
-      Job.batch/quickstart-verify-5681231c
+      Job.batch/quickstart-verify-a058bc5c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1000,11 +1000,11 @@ spec:
               - configMap:
                   name: quickstart-config-d37df903
               - configMap:
-                  name: quickstart-agent-6d90e5f2
+                  name: quickstart-agent-883a2967
               - configMap:
-                  name: quickstart-agent-f4252323
+                  name: quickstart-agent-a98154c8
               - configMap:
-                  name: quickstart-agent-909546d7
+                  name: quickstart-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1271,7 +1271,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5681231c
+  name: quickstart-verify-a058bc5c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1284,7 +1284,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-fb376779
+        cdk8s-redis-sentinel/verifies: quickstart-d3c36b37
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

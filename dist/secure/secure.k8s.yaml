@@ -547,13 +547,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-6d90e5f2
-      ConfigMap/secure-agent-f4252323
-      ConfigMap/secure-agent-909546d7
+      ConfigMap/secure-agent-883a2967
+      ConfigMap/secure-agent-a98154c8
+      ConfigMap/secure-agent-a2e0631b
       ConfigMap/secure-config-0b899548
       ConfigMap/secure-verify-2d674fce
       ConfigMap/secure-verify-cfc29315
-      Job.batch/secure-verify-5c7bc932
+      Job.batch/secure-verify-bc0a6376
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1015,11 +1015,11 @@ spec:
               - configMap:
                   name: secure-config-0b899548
               - configMap:
-                  name: secure-agent-6d90e5f2
+                  name: secure-agent-883a2967
               - configMap:
-                  name: secure-agent-f4252323
+                  name: secure-agent-a98154c8
               - configMap:
-                  name: secure-agent-909546d7
+                  name: secure-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1303,7 +1303,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-5c7bc932
+  name: secure-verify-bc0a6376
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1316,7 +1316,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-ccb929bd
+        cdk8s-redis-sentinel/verifies: secure-9e414554
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

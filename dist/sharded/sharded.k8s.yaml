@@ -476,9 +476,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-6d90e5f2
-      ConfigMap/shard-a-agent-f4252323
-      ConfigMap/shard-a-agent-909546d7
+      ConfigMap/shard-a-agent-883a2967
+      ConfigMap/shard-a-agent-a98154c8
+      ConfigMap/shard-a-agent-a2e0631b
       ConfigMap/shard-a-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
@@ -853,11 +853,11 @@ spec:
               - configMap:
                   name: shard-a-config-91ca376a
               - configMap:
-                  name: shard-a-agent-6d90e5f2
+                  name: shard-a-agent-883a2967
               - configMap:
-                  name: shard-a-agent-f4252323
+                  name: shard-a-agent-a98154c8
               - configMap:
-                  name: shard-a-agent-909546d7
+                  name: shard-a-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -1491,9 +1491,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-6d90e5f2
-      ConfigMap/shard-b-agent-f4252323
-      ConfigMap/shard-b-agent-909546d7
+      ConfigMap/shard-b-agent-883a2967
+      ConfigMap/shard-b-agent-a98154c8
+      ConfigMap/shard-b-agent-a2e0631b
       ConfigMap/shard-b-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
@@ -1868,11 +1868,11 @@ spec:
               - configMap:
                   name: shard-b-config-91ca376a
               - configMap:
-                  name: shard-b-agent-6d90e5f2
+                  name: shard-b-agent-883a2967
               - configMap:
-                  name: shard-b-agent-f4252323
+                  name: shard-b-agent-a98154c8
               - configMap:
-                  name: shard-b-agent-909546d7
+                  name: shard-b-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288
@@ -2506,9 +2506,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-6d90e5f2
-      ConfigMap/shard-c-agent-f4252323
-      ConfigMap/shard-c-agent-909546d7
+      ConfigMap/shard-c-agent-883a2967
+      ConfigMap/shard-c-agent-a98154c8
+      ConfigMap/shard-c-agent-a2e0631b
       ConfigMap/shard-c-config-91ca376a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
@@ -2883,11 +2883,11 @@ spec:
               - configMap:
                   name: shard-c-config-91ca376a
               - configMap:
-                  name: shard-c-agent-6d90e5f2
+                  name: shard-c-agent-883a2967
               - configMap:
-                  name: shard-c-agent-f4252323
+                  name: shard-c-agent-a98154c8
               - configMap:
-                  name: shard-c-agent-909546d7
+                  name: shard-c-agent-a2e0631b
         - name: auth
           secret:
             defaultMode: 288

@@ -3,6 +3,9 @@
 /** The text that precedes `INFO keyspace` in the log of a server that only counts the keys of a volume. */
 export const KEY_COUNT_PREFIX = 'counted-keys';
 
+/** The bytes that a `SET` command takes in addition to its key and value. Copies are compared by the size of commands. */
+export const SET_OVERHEAD_BYTES = 25;
+
 /** One server's volume. */
 export interface VolumeSummary {
   /** A value that changes if the data changes, or if another pod comes or goes. */
@@ -48,7 +51,7 @@ export interface CopySummary {
   /** Whether the server has kept running since it got the data, so that `stream` is exact. */
   readonly isLive?: boolean;
   /** The offset in the last mark of the append-only file, and the number of bytes after that mark. For a snapshot, its offset. */
-  readonly mark?: { readonly offset: number; readonly bytes: number };
+  readonly mark?: Omit<CopyPosition, 'epoch'>;
   /** The offset at which the clients' writes end. Undefined if such a write follows the last mark. */
   readonly idleFrom?: number;
   /** The number of keys. Undefined until a server has loaded the data. */
@@ -64,6 +67,22 @@ export interface CopySummary {
   readonly unreadableBytes?: number;
   /** One line for each part that is missing or altered. */
   readonly findings: readonly string[];
+}
+
+/** The end of a copy: the epoch and offset in its last mark, and the number of bytes after that mark. */
+export interface CopyPosition {
+  readonly epoch: number;
+  readonly offset: number;
+  readonly bytes: number;
+  /** Whether some of those bytes are unreadable, and so may hide later marks. */
+  readonly hasGap?: boolean;
+}
+
+/** The clients' writes in one copy that follow the end of another. Their size includes any unreadable parts. */
+export interface LaterWrites {
+  readonly bytes: number;
+  /** Whether the files contain the other copy's last mark. Otherwise, `bytes` is only a lower bound. */
+  readonly isExact: boolean;
 }
 
 /** The data with which a server began its term as the master, before any client could change it. */

@@ -1,4 +1,10 @@
-import { type CopySummary, hasLabel, type VolumeSummary } from '../../contract/recovery.js';
+import {
+  type CopySummary,
+  hasLabel,
+  type LaterWrites,
+  SET_OVERHEAD_BYTES,
+  type VolumeSummary,
+} from '../../contract/recovery.js';
 import { alignColumns } from '../../contract/table.js';
 import { bytesText } from '../../contract/workload.js';
 import { listed } from '../shared/phrases.js';
@@ -8,6 +14,8 @@ export interface SurveyedPod {
   readonly name: string;
   readonly volume?: VolumeSummary;
   readonly problem?: string;
+  /** The writes that follow the end of each other pod's data, by that pod's name. They are counted only in a damaged copy. */
+  readonly laterWrites?: Readonly<Record<string, LaterWrites | undefined>>;
 }
 
 interface Copy extends CopySummary {
@@ -18,9 +26,9 @@ interface Copy extends CopySummary {
 interface Lead {
   /** Positive if the copy is ahead, and 0 if both have the same writes. */
   readonly order: number;
-  /** The size of the writes between the two copies. */
+  /** The distance between the replication offsets of the two copies. */
   readonly bytes: number;
-  /** Whether `bytes` is only a lower bound. */
+  /** Whether the offsets may have started again between the two copies. */
   readonly mayBeLarger?: boolean;
 }
 
@@ -59,7 +67,7 @@ function ownCopies(pods: readonly SurveyedPod[]): Copy[] {
  * Returns a positive number if `one` lacks fewer bytes of writes than `other`, or undefined if that is unknown. The number
  * of keys does not show it, because writes also update and delete keys.
  */
-function compareLosses(one: CopySummary, other: CopySummary): number | undefined {
+function compareLosses(one: Copy, other: Copy): number | undefined {
   const hasNothing = ({ damage, keys }: CopySummary) => Number(damage !== undefined && keys === 0);
   if (hasNothing(one) !== hasNothing(other)) return hasNothing(other) - hasNothing(one);
   const lead = leadOf(one, other);
@@ -70,9 +78,28 @@ function compareLosses(one: CopySummary, other: CopySummary): number | undefined
     copy.damage === 'inside' ? copy.unreadableBytes : 0,
   );
   if (laterLacks === undefined || earlierLacks === undefined) return undefined;
-  const advantage = earlierLacks + lead.bytes - laterLacks;
-  if (advantage <= 0 && lead.mayBeLarger) return undefined;
-  return sign * advantage || Number(!one.damage) - Number(!other.damage);
+  const { min, max } = writesBetween(earlier, later, lead);
+  const extraDamage = laterLacks - earlierLacks;
+  if (min <= extraDamage && extraDamage < max) return undefined;
+  return sign * (min - extraDamage) || Number(!one.damage) - Number(!other.damage);
+}
+
+/**
+ * Returns the bounds on the size of the writes that only the later copy has, in bytes.
+ *
+ * **Invariant: only writes that a copy provably has can outweigh its damage.** Offsets also grow with Pub/Sub messages
+ * and marks, so their distance is only an upper bound.
+ */
+function writesBetween(earlier: Copy, later: Copy, lead: Lead): { readonly min: number; readonly max: number } {
+  if (lead.order === 0) return { min: 0, max: 0 };
+  const counted = later.pod.laterWrites?.[earlier.pod.name];
+  if (counted?.isExact) return { min: counted.bytes, max: counted.bytes };
+  // Without a common mark, additional keys show writes too. A gap can undo a deletion, so the offsets limit their size.
+  const addedKeys = earlier.damage === 'inside' ? 0 : (later.keys ?? 0) - (earlier.keys ?? Infinity);
+  const proven = Math.max(counted?.bytes ?? 0, Math.min(addedKeys * SET_OVERHEAD_BYTES, lead.bytes));
+  // A read-only topology writes no marks, so the offsets are the only measure of its files.
+  const min = later.stream?.since === undefined ? proven : lead.bytes;
+  return { min, max: lead.mayBeLarger ? Infinity : Math.max(min, lead.bytes) };
 }
 
 /** Whether an import or a forced promotion has discarded the earlier copy. Its writes then do not count. */
@@ -152,13 +179,21 @@ function lackOf(name: string, copies: readonly Copy[]): string {
     .filter((other) => other !== copy && !isReplica(other))
     .map((other) => ({ other, lead: leadOf(other, copy) }));
   const [latest] = leads
-    .flatMap(({ other, lead }) => (lead && lead.order > 0 ? [{ ...lead, pod: other.pod }] : []))
-    .sort((one, other) => other.bytes - one.bytes);
-  const size = (bytes = 0, qualifier = 'about') => (bytes > 0 ? ` (${qualifier} ${bytesText(bytes)})` : '');
+    .flatMap(({ other, lead }) =>
+      lead && lead.order > 0 ? [{ ...writesBetween(copy, other, lead), pod: other.pod }] : [],
+    )
+    .filter(({ max }) => max > 0)
+    .sort((one, other) => other.min - one.min || other.max - one.max);
   const parts = [
-    copy.damage === 'inside' && `the parts below${size(copy.unreadableBytes)}`,
+    copy.damage === 'inside' && `the parts below${sizeText(copy.unreadableBytes)}`,
     copy.damage === 'end' && 'any writes in the lost end',
-    latest && `later writes of ${latest.pod.name}${size(latest.bytes, latest.mayBeLarger ? 'at least' : 'about')}`,
+    latest && `later writes of ${latest.pod.name}${sizeText(latest.min, latest.max)}`,
   ];
   return parts.filter(Boolean).join(', and ') || (leads.every(({ lead }) => lead) ? '-' : '?');
+}
+
+function sizeText(min = 0, max = min): string {
+  if (max === Infinity) return min > 0 ? ` (at least ${bytesText(min)})` : '';
+  if (min === max) return min > 0 ? ` (about ${bytesText(min)})` : '';
+  return min > 0 ? ` (about ${bytesText(min)} to ${bytesText(max)})` : ` (up to about ${bytesText(max)})`;
 }

@@ -80,7 +80,7 @@ function advise({ pods, state }: Recovery): { readonly isClear?: boolean; readon
   }
   if (!best) return { text: `${whyUnranked(pods)} To choose one, ${override()}` };
   if (pods.some(({ problem }) => problem !== undefined))
-    return { text: `Not all keys could be counted. To continue anyway, ${override(best.name)}` };
+    return { text: `Not all keys or writes could be counted. To continue anyway, ${override(best.name)}` };
   return { isClear: true, text: `${best.name} loses least. To choose another server, ${override()}` };
 }
 

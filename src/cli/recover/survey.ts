@@ -1,4 +1,10 @@
-import { KEY_COUNT_PREFIX, type KeyCountPlan, type VolumeSummary } from '../../contract/recovery.js';
+import {
+  type CopyPosition,
+  KEY_COUNT_PREFIX,
+  type KeyCountPlan,
+  type LaterWrites,
+  type VolumeSummary,
+} from '../../contract/recovery.js';
 import { keysIn } from '../../redis/info.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
@@ -21,7 +27,10 @@ export interface VolumeSurvey {
   readonly flags: readonly string[];
 }
 
-/** Reads the volume of every server. If there is no master, it also counts the keys that no server has loaded. */
+/**
+ * Reads the volume of every server. If there is no master, it also counts the keys that no server has loaded, and the
+ * writes by which a damaged copy is ahead.
+ */
 export async function surveyVolumes(
   { name, kubectl }: Pick<Target, 'name' | 'kubectl'>,
   flags: readonly string[] = [],
@@ -49,7 +58,30 @@ export async function surveyVolumes(
     if (!pods.some((one) => one.name === pod)) pods.push({ name: pod, problem: `${pod}: The pod does not exist.` });
   const survey = { kubectl, pods, flags };
   if (pods.some(({ volume }) => volume?.server === 'master')) return survey;
-  return { ...survey, pods: await Promise.all(pods.map((pod) => withKeys(survey, pod))) };
+  return {
+    ...survey,
+    pods: await Promise.all(pods.map(async (pod) => withKeys(survey, await withLaterWrites(survey, pod)))),
+  };
+}
+
+async function withLaterWrites({ kubectl, pods, flags }: VolumeSurvey, pod: SurveyedPod): Promise<SurveyedPod> {
+  const { damage, mark } = pod.volume?.data ?? {};
+  const others = pods.filter((other) => other !== pod && other.volume?.data);
+  if (damage !== 'inside' || !mark || others.length === 0) return pod;
+  const step = ['recover', 'count-writes', JSON.stringify(others.map(endOf)), ...flags];
+  try {
+    const counts = await runInAgent<LaterWrites[]>(kubectl, pod.name, step, NO_TIMEOUT);
+    return { ...pod, laterWrites: Object.fromEntries(others.map(({ name }, index) => [name, counts[index]])) };
+  } catch (error) {
+    return { ...pod, problem: `The writes could not be counted on ${(error as Error).message}` };
+  }
+}
+
+/** Returns the latest position at which a pod's data may end. */
+function endOf({ volume }: SurveyedPod): CopyPosition {
+  const { epoch = 0, stream, isLive, mark } = volume?.data ?? {};
+  if (stream && isLive) return { epoch, offset: stream.offset, bytes: 0 };
+  return { offset: Number.MAX_SAFE_INTEGER, bytes: 0, ...mark, epoch };
 }
 
 async function withKeys(survey: VolumeSurvey, pod: SurveyedPod): Promise<SurveyedPod> {
@@ -58,7 +90,7 @@ async function withKeys(survey: VolumeSurvey, pod: SurveyedPod): Promise<Surveye
   try {
     const { keys } = await countKeys(survey, name);
     if (keys === undefined) throw new Error(`${name}: The container has too little free memory.`);
-    return { name, volume: { ...volume, data: { ...volume.data, keys } } };
+    return { ...pod, volume: { ...volume, data: { ...volume.data, keys } } };
   } catch (error) {
     return { ...pod, problem: `The keys could not be counted on ${(error as Error).message}` };
   }

@@ -236,6 +236,34 @@ describe('salvage', () => {
     expect(report).toContain(`MISSING: the writes in bytes ${gapStart} to`);
   });
 
+  it('measures the writes that other copies lack', async () => {
+    const { increment, folder } = await written();
+    const write = ['SET', 'key', 'value'];
+    const size = encode(write).length;
+    const afterMark = encode(['DEL', MARK_KEY]).length;
+    const marks = ['3/5000', '3/900000', '4/100'].map((mark) => markWith(`${mark}/${ID}`));
+    const commands = marks.flatMap((mark) => [...mark, write, write]);
+    const gap = `???${encode(write)}`;
+    appendFileSync(increment, commands.map(encode).join('') + gap);
+    const plan = await planSalvage({ format: 'append-only', path: folder }, ID, false);
+    const counts = await plan.writesAfter([
+      { epoch: 3, offset: 5000, bytes: afterMark + size },
+      { epoch: 3, offset: 5000, bytes: afterMark + 3 * size, hasGap: true },
+      { epoch: 3, offset: 5000, bytes: afterMark + 3 * size },
+      { epoch: 3, offset: 6000, bytes: 0 },
+      { epoch: 4, offset: 100, bytes: afterMark },
+      { epoch: 4, offset: 200, bytes: afterMark },
+    ]);
+    expect(counts).toEqual([
+      { bytes: 5 * size + gap.length, isExact: true },
+      { bytes: 3 * size + gap.length, isExact: true },
+      { bytes: 4 * size + gap.length, isExact: true },
+      { bytes: 4 * size + gap.length, isExact: false },
+      { bytes: 2 * size + gap.length, isExact: true },
+      { bytes: 0, isExact: false },
+    ]);
+  });
+
   it.each([
     ['commands', '', ID, 1002],
     ['a timestamp and commands', '#TS:1700000000\r\n', ID, 1002],

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { compareResult } from '../../../src/cli/recover/election.js';
 import { bestPod, describePods, whyUnranked } from '../../../src/cli/recover/ranking.js';
-import type { CopySummary } from '../../../src/contract/recovery.js';
+import type { CopySummary, LaterWrites } from '../../../src/contract/recovery.js';
+
+type Copy = Partial<CopySummary> & { readonly counted?: LaterWrites };
 
 const at = (offset: number, keys: number, more: Partial<CopySummary> = {}) => ({
   mark: { offset, bytes: 0 },
@@ -13,15 +15,19 @@ const received = (id: string, offset: number, since: number, keys: number) => ({
 
 const damaged = (unreadableBytes: number) => ({ damage: 'inside', unreadableBytes }) as const;
 
-function podsWith(copies: readonly Partial<CopySummary>[]) {
+/** Adds the size of the writes in a damaged copy that follow the end of the other copy. */
+const ahead = (copy: Copy, bytes: number, isExact = true) => ({ ...copy, counted: { bytes, isExact } });
+
+function podsWith(copies: readonly Copy[]) {
   const volume = { state: '', server: 'stopped', isWritable: true, epoch: 3, servers: 3, kept: [] } as const;
-  return copies.map((copy, index) => ({
+  return copies.map(({ counted, ...copy }, index) => ({
     name: `${index}`,
+    laterWrites: { [1 - index]: counted },
     volume: { ...volume, data: { lineage: 'own', epoch: 3, findings: [], ...copy } },
   }));
 }
 
-it.each<[string, Partial<CopySummary>[], string | undefined]>([
+it.each<[string, Copy[], string | undefined]>([
   ['a later copy with fewer keys', [at(1, 9), at(2, 5)], '1'],
   ['a later epoch', [at(9, 9), at(1, 5, { epoch: 4 })], '1'],
   [
@@ -29,10 +35,42 @@ it.each<[string, Partial<CopySummary>[], string | undefined]>([
     [at(1, 5, { stream: { id: 'a', offset: 9 } }), at(2, 5, { damage: 'end' })],
     '1',
   ],
-  ['a damaged copy with fewer keys that lacks fewer writes', [at(1, 1000), at(2_700_000, 999, damaged(4096))], '1'],
+  [
+    'a damaged copy with fewer keys that lacks fewer writes',
+    [at(1, 1000), ahead(at(2_700_000, 999, damaged(4096)), 2_000_000)],
+    '1',
+  ],
+  ['an intact copy that lacks mostly messages', [ahead(at(9000, 5, damaged(4096)), 300), at(1, 9)], '1'],
+  [
+    'an intact copy that lacks mostly messages of a later epoch',
+    [ahead(at(9000, 5, { ...damaged(4096), epoch: 4 }), 300), at(1, 9)],
+    '1',
+  ],
+  [
+    'a rewritten copy whose last writes outweigh its damage',
+    [at(1, 9), ahead(at(9000, 5, damaged(4096)), 5000, false)],
+    '1',
+  ],
+  [
+    'nothing if a rewritten copy may be ahead by messages',
+    [at(1, 9), ahead(at(9000, 5, damaged(4096)), 300, false)],
+    undefined,
+  ],
+  ['a damaged snapshot whose additional keys outweigh its damage', [at(1, 1000), at(9e5, 2996, damaged(192))], '1'],
+  ['an intact copy if a gap has only undone a deletion', [at(900, 9000, damaged(4096)), at(1, 9)], '1'],
+  ['nothing if only the offset outweighs the damage', [at(1, 9), at(9000, 5, damaged(4096))], undefined],
+  [
+    'a damaged received file that is far ahead',
+    [received('a', 1, 1, 9), { ...received('a', 9000, 1, 5), ...damaged(4096) }],
+    '1',
+  ],
   ['an older copy with fewer keys if the damaged one lacks more', [at(500, 1000, damaged(4096)), at(1, 10)], '1'],
   ['the less damaged of two equal copies', [at(9, 9, damaged(4096)), at(9, 5, damaged(32))], '1'],
-  ['a damaged copy that is far ahead in a later epoch', [at(1, 9), at(9000, 5, { ...damaged(4096), epoch: 4 })], '1'],
+  [
+    'a damaged copy that is far ahead in a later epoch',
+    [at(1, 9), ahead(at(9000, 5, { ...damaged(4096), epoch: 4 }), 8000, false)],
+    '1',
+  ],
   ['nothing if that epoch may have had few writes', [at(9000, 9), at(1, 5, { ...damaged(4096), epoch: 4 })], undefined],
   ['nothing if the size of the damage is unknown', [at(1, 9), at(9000, 5, { damage: 'inside' })], undefined],
   [
@@ -76,12 +114,20 @@ it.each<[string, Partial<CopySummary>[], string | undefined]>([
 });
 
 it('recover shows that the recommended copy lacks later writes', () => {
-  const pods = podsWith([at(0, 9), at(2048, 9, damaged(4096))]);
+  const pods = podsWith([at(0, 9), ahead(at(9000, 9, damaged(4096)), 2048)]);
   expect(bestPod(pods)?.name).toBe('0');
   expect(describePods(pods).slice(1)).toEqual([
     expect.stringMatching(/ later writes of 1 \(about 2 KiB\)$/),
     expect.stringMatching(/ the parts below \(about 4 KiB\)$/),
   ]);
+});
+
+it.each([
+  ['up to about 2 KiB', at(2048, 9)],
+  ['about 1 KiB to 2 KiB', ahead(at(2048, 9, damaged(32)), 1024, false)],
+  ['at least 1 KiB', ahead(at(2048, 9, { ...damaged(32), epoch: 4 }), 1024, false)],
+])('recover shows that a copy lacks %s if the writes were not all counted', (size, later) => {
+  expect(describePods(podsWith([at(0, 9), later]))[1]).toContain(`later writes of 1 (${size})`);
 });
 
 it('recover names the copies that it cannot compare', () => {

@@ -3,7 +3,7 @@ import type { AgentSettings } from '../config/agent-settings.js';
 import { keptCopies } from '../storage/disk-usage.js';
 import { deleteCopy } from '../storage/kept-copies.js';
 import { removeKeyCount } from '../storage/key-count.js';
-import { describeVolume, observeAtOffset, prepareCount } from './describe-volume.js';
+import { describeVolume, observeAtOffset, prepareCount, readableParts } from './describe-volume.js';
 import { admit, awaitMaster, choose, endImport, restoreCopy, withdraw } from './promote.js';
 
 /** The `recover` subcommand, which performs one step of `cdkrs recover` in this pod. Users do not run it themselves. */
@@ -12,6 +12,7 @@ export async function recover(settings: AgentSettings, words: readonly string[])
   const options = { stopsAtDamage: words.includes('--stop-at-damage') };
   const steps: Record<string, () => Promise<unknown>> = {
     describe: async () => describeVolume(settings, await observeAtOffset(settings, Number(operand ?? 0)), options),
+    'count-writes': async () => (await readableParts(settings, options)).writesAfter(JSON.parse(`${operand}`)),
     'prepare-count': () => prepareCount(settings, { ...options, copy: operand }),
     'end-count': () => removeKeyCount(settings.dataDir),
     choose: () => choose(settings, `${operand}`, options),

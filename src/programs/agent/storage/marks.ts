@@ -21,7 +21,7 @@ export const MULTI = Buffer.from('*1\r\n$5\r\nMULTI\r\n');
 const EXEC = Buffer.from('*1\r\n$4\r\nEXEC\r\n');
 const PFCOUNT_START = Buffer.from('*2\r\n$7\r\nPFCOUNT\r\n');
 /** The bytes that follow the `SET` of every mark, and count as a write. */
-const MARK_END_BYTES = `*2\r\n$3\r\nDEL\r\n$${MARK_KEY.length}\r\n${MARK_KEY}\r\n`.length;
+export const MARK_END_BYTES = `*2\r\n$3\r\nDEL\r\n$${MARK_KEY.length}\r\n${MARK_KEY}\r\n`.length;
 const TIMESTAMP_START = Buffer.from('#TS:');
 const CRLF = Buffer.from('\r\n');
 const [ARRAY, BULK, ZERO, NINE] = [0x2a, 0x24, 0x30, 0x39];
@@ -120,8 +120,14 @@ export class MarkScanner {
   private isInTransaction = false;
   private isInvalid = false;
 
-  /** @param id the ID of the data set */
-  constructor(private readonly id: string | undefined) {}
+  /**
+   * @param id the ID of the data set
+   * @param beforeMark a function that gets the `position` just before each mark
+   */
+  constructor(
+    private readonly id: string | undefined,
+    private readonly beforeMark?: (position: FilePosition) => void,
+  ) {}
 
   /** The last mark so far, and the number of bytes after it. Without a mark, the epoch is 0, and all bytes count. */
   get position(): FilePosition {
@@ -261,6 +267,7 @@ export class MarkScanner {
   private commit(end: number): void {
     if (this.isInTransaction) return;
     if (this.nextMark && this.nextMark !== this.mark) {
+      this.beforeMark?.(this.position);
       this.markedWritesEnd = this.endOfWritesBefore(this.nextMark);
       this.markedAt = this.writtenAt;
     }

@@ -1,5 +1,10 @@
 import { basename, join } from 'node:path';
-import type { CopySummary } from '../../../contract/recovery.js';
+import {
+  type CopyPosition,
+  type CopySummary,
+  type LaterWrites,
+  SET_OVERHEAD_BYTES,
+} from '../../../contract/recovery.js';
 import { TailChecksum } from '../../replication/rdb/checksum.js';
 import { CHECKSUM_BYTES, emptyDump, MalformedData, OPCODE } from '../../replication/rdb/format.js';
 import { findReadablePart } from '../../replication/rdb/records.js';
@@ -8,11 +13,9 @@ import { checkData, type DataSource } from './data-files.js';
 import { replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';
 import type { CheckedIncrement } from './increments.js';
+import { countLaterWrites, type IncrementPart } from './later-writes.js';
 import { BEFORE_MARK, MULTI } from './marks.js';
 import { FIRST_BASE, FIRST_INCREMENT } from './volume.js';
-
-/** The bytes that a `SET` command takes in addition to its key and value. Copies are compared by the size of commands. */
-const SET_OVERHEAD_BYTES = 25;
 
 /** A piece of a salvaged file: a range of a damaged file, or bytes that make such ranges loadable. */
 type Piece = (ByteRange & { readonly path: string }) | Buffer;
@@ -28,6 +31,8 @@ interface SalvagedFile {
 /** The readable parts of damaged data files. */
 export interface SalvagePlan extends Pick<SalvagedFile, 'report' | 'unreadableBytes'>, Pick<CopySummary, 'idleFrom'> {
   readonly isDamaged: boolean;
+  /** Measures the writes that follow the end of each other copy. */
+  writesAfter(ends: readonly CopyPosition[]): Promise<LaterWrites[]>;
   /** Writes the parts to `folder` as an AOF. The damaged files stay as they are. */
   write(folder: string): Promise<void>;
 }
@@ -61,6 +66,7 @@ export async function planSalvage(
       snapshot.unreadableBytes === undefined ? undefined : snapshot.unreadableBytes + (commands.unreadableBytes ?? 0),
     idleFrom: isIdle ? markedWritesEnd : undefined,
     isDamaged: fault !== undefined || !snapshot.isIntact,
+    writesAfter: (ends) => countLaterWrites(commands.parts, id, ends),
     async write(folder) {
       await replaceFileOnDisk(join(folder, FIRST_BASE), contentOf(snapshot));
       await replaceFileOnDisk(join(folder, FIRST_INCREMENT), contentOf(commands));
@@ -114,8 +120,13 @@ async function matchesChecksum(path: string, size: number): Promise<boolean> {
   }
 }
 
-function salvageIncrements(folder: string, files: readonly CheckedIncrement[], stopsAtDamage: boolean): SalvagedFile {
+function salvageIncrements(
+  folder: string,
+  files: readonly CheckedIncrement[],
+  stopsAtDamage: boolean,
+): SalvagedFile & { readonly parts: readonly IncrementPart[] } {
   const pieces: Piece[] = [];
+  const parts: IncrementPart[] = [];
   const report: string[] = [];
   let isStopped = false;
   let unreadableBytes = 0;
@@ -129,6 +140,9 @@ function salvageIncrements(folder: string, files: readonly CheckedIncrement[], s
       .map((range, index) => ({ start: range.end, end: ranges[index]?.start ?? originalSize }))
       // The `MULTI` of a mark is not a write.
       .filter((gap) => gap.start < gap.end && gap.end - gap.start !== MULTI.length);
+    parts.push(
+      ...[...gaps, ...ranges.map((range) => ({ path, ...range }))].sort((one, other) => one.start - other.start),
+    );
     unreadableBytes += gaps.reduce((sum, gap) => sum + gap.end - gap.start, 0);
     for (const gap of gaps)
       report.push(`${name}: MISSING: the writes in bytes ${gap.start} to ${gap.end} of ${originalSize}.`);
@@ -137,5 +151,5 @@ function salvageIncrements(folder: string, files: readonly CheckedIncrement[], s
     else if (gaps.length === 0) report.push(`${name}: intact.`);
     isStopped ||= stopsAtDamage && gaps.length > 0;
   }
-  return { pieces, report, unreadableBytes };
+  return { pieces, parts, report, unreadableBytes };
 }
