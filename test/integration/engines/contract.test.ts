@@ -4,6 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { OLDEST_DURABLE_VERSION, OLDEST_VERSION } from '../../../src/contract/engine/engine.js';
 import { testHello } from '../../../src/programs/agent/requirements/hello.js';
+import { HELLO_INTERVAL_MS } from '../../../src/programs/agent/requirements/requirements.js';
 import { viewOf } from '../../../src/redis/sentinel.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { barePair, bareSentinel, bareServer, clientOf, engineOf, SOON, untilInfo } from './support.js';
@@ -121,7 +122,7 @@ describe.each(PROGRAMS)('$name', (program) => {
     const result = (change = (word: string) => word) =>
       testHello((command) => client.send(command.map(change)), 'mymaster', [peer.id]);
     // Each attempt resets the age of the peer's last message, and the result is inconclusive until that age is 50 ms.
-    const likeTheAgent = { ...SOON, interval: 200 };
+    const likeTheAgent = { ...SOON, interval: HELLO_INTERVAL_MS };
     await expect.poll(result, likeTheAgent).toEqual({ isAccepted: true });
     // A Sentinel silently drops a message about an unknown master.
     const misspell = (word: string) => word.replace(',mymaster,', ',unknown,');

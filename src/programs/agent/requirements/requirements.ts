@@ -17,7 +17,7 @@ import { VolumeOwner } from './volume-owner.js';
 const RETRY_MS = 1000;
 /** The number of equal results in a row that decide the hello test, and the interval between them in milliseconds. */
 const HELLO_RESULTS = 3;
-const HELLO_INTERVAL_MS = 200;
+export const HELLO_INTERVAL_MS = 200;
 /** The interval after a failed hello test. Repeating the test clears the condition if its cause disappears. */
 const HELLO_REPEAT_MS = 5000;
 /** The agent cannot start without reading these files. A missing file is fine. */
