@@ -212,7 +212,7 @@ async function check(rehearsal: Rehearsal, volumes: PreparedVolumes, one: Volume
   const damaged = new Map<string, [string, Buffer]>();
   for (const [ordinal, state] of states.entries()) {
     const pod = `cache-${ordinal}`;
-    volumes.copyTo(rehearsal, pod, state === 'foreign' ? foreignKind : kind, state);
+    await volumes.copyTo(rehearsal, pod, state === 'foreign' ? foreignKind : kind, state);
     const file = state === 'damaged' && appendOnlyFile(rehearsal, pod, 'incr');
     if (file) damaged.set(pod, [basename(file), readFileSync(file)]);
   }

@@ -1,6 +1,7 @@
 // Runs real topologies once, and saves their volumes at several points, so that many cases can start from copies.
 
-import { appendFileSync, cpSync, existsSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
@@ -51,6 +52,10 @@ export const DAMAGED_WRITES = 33;
 
 const SOURCE = 'the-source';
 
+/**
+ * Several topologies share the test's process, so volumes are copied asynchronously. On a slow disk, a synchronous copy
+ * would delay another topology's request, and an agent closes a connection that is silent for 5 s.
+ */
 export class PreparedVolumes {
   /** With VOLUME_FOLDER, several runs share the volumes. */
   private readonly folder = process.env.VOLUME_FOLDER ?? temporary();
@@ -63,10 +68,10 @@ export class PreparedVolumes {
   }
 
   /** Fills the volume of a pod that has not started yet. */
-  copyTo(rehearsal: Rehearsal, pod: string, kind: TopologyKind, state: PreparedState): void {
+  async copyTo(rehearsal: Rehearsal, pod: string, kind: TopologyKind, state: PreparedState): Promise<void> {
     if (state === 'empty') return;
     const saved = state === 'torn' || state === 'damaged' ? 'current' : state;
-    cpSync(join(this.folder, kind, saved, pod), onVolume(rehearsal, pod), { recursive: true });
+    await cp(join(this.folder, kind, saved, pod), onVolume(rehearsal, pod), { recursive: true });
     const file = appendOnlyFile(rehearsal, pod, 'incr');
     if (state === 'torn') appendFileSync(file, '*3\r\n$3\r\nSE');
     if (state === 'damaged') damageLastWrites(file, 'own');
@@ -94,7 +99,7 @@ export class PreparedVolumes {
     await sleep(2500); // Wait for a mark, or for the note about received data.
     for (const pod of rehearsal.servers) {
       rehearsal.freeze(pod);
-      cpSync(onVolume(rehearsal, pod), join(this.folder, kind, state, pod), { recursive: true });
+      await cp(onVolume(rehearsal, pod), join(this.folder, kind, state, pod), { recursive: true });
       rehearsal.thaw(pod);
     }
   }
